@@ -24,7 +24,7 @@ help: ## show this list
 	  END { if (names) print names }' $(MAKEFILE_LIST)
 
 # These goals report an unsupported system before they build.
-cluster_goals := $(filter test test-slow soak $(if $(lab_options),,demo bug1 bug2 bug3 up bench),$(MAKECMDGOALS))
+cluster_goals := $(filter test test-long test-slow soak $(if $(lab_options),,demo bug1 bug2 bug3 up bench),$(MAKECMDGOALS))
 linux_goals := $(filter dist test-dist release docker-build docker-push setup-kind,$(MAKECMDGOALS))
 .PHONY: system-fits
 system-fits:
@@ -130,8 +130,24 @@ build: system-fits ## compile and package all modules, without tests
 	@scripts/build
 	@bin/start-cache make
 
-test: build ## run the tests (about 10 minutes) and print the totals
-	@$(TESTS) -T 2 -DforkCount=1.5C -Dtest.compilers=-XX:TieredStopAtLevel=1 -Dmaven.test.failure.ignore=true -Dtest.seed=$(or $(SEED),1)
+# Maven compiles what has changed. The short runs thus need neither new jars nor a new start cache.
+.PHONY: built-once
+built-once: system-fits
+	@scripts/class-path lab >/dev/null 2>&1 || scripts/build
+
+# Only the command line selects tests, because the environment may use this name too.
+T :=
+all_results = -T 2 -Dmaven.test.failure.ignore=true -Dtest.seed=$(or $(SEED),1)
+short_lived := -Dtest.compilers=-XX:TieredStopAtLevel=1
+test: $(if $(T)$(QUICK),built-once,build) ## run the tests: 10 minutes; QUICK=1: 2; T=Name: one class
+ifneq ($(T),)
+	@modules=$$(scripts/modules-of-tests '$(T)') && \
+	 $(TESTS) $(all_results) -pl "$$modules" -am -Dtest='$(T)' -Dexcluded.groups=real
+else ifneq ($(QUICK),)
+	@$(TESTS) $(all_results) $(short_lived) -Dgroups='!long' -Dsurefire.excludesFile='$(CURDIR)/test-harness/not-quick.txt'
+else
+	@$(TESTS) $(all_results) $(short_lived) -Dgroups='!long' -DforkCount=1.5C
+endif
 
 lint: ## check format, warnings, Error Prone and architecture
 	@$(MAVEN) lint -T 1C spotless:check test -Dchecks -Dtest='*ArchitectureTest' -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false
@@ -157,7 +173,7 @@ clean: ## remove the build output
 
 ##@ Test deeply: docs/internals/testing.md describes each target
 conformance: ## run the public test data for Raft and linearizability; CONFORMANCE_DATA=DIR
-	@[ -d '$(or $(CONFORMANCE_DATA),conformance-data)' ] || { echo "conformance: the test data is missing: set CONFORMANCE_DATA to a directory with the files that docs/internals/testing.md lists under Public test data" >&2; exit 2; }
+	@[ -d '$(or $(CONFORMANCE_DATA),conformance-data)' ] || { echo "conformance: the test data is missing: set CONFORMANCE_DATA to a directory with the files that test-harness/README.md lists under Public test data" >&2; exit 2; }
 	@$(TESTS) -pl raft-node/core,test-harness/linearizability -am -Dtest='*Conformance*' \
 	  $(if $(CONFORMANCE_DATA),-Dconformance.data='$(call absolute,$(CONFORMANCE_DATA))')
 
@@ -170,7 +186,7 @@ bench-checker: ## benchmark the linearizability checker on one core with 512 MB
 .PHONY: test-random test-release
 test-random: ## run the randomized tests of CI with a fresh seed: SEED=x to repeat
 	@seed=$(or $(SEED),$$(od -An -N3 -tu4 /dev/urandom | tr -d ' ')); echo "test-random: SEED=$$seed"; \
-	 make test SEED=$$seed && make test-checker HISTORIES=120000 SEED=$$seed && make test-planner SEQUENCES=5000 SEED=$$seed && \
+	 make test test-long SEED=$$seed && make test-checker HISTORIES=120000 SEED=$$seed && make test-planner SEQUENCES=5000 SEED=$$seed && \
 	 make test-edits SEQUENCES=400 SEED=$$seed && make simulate SEEDS=1000 FIRST=$$seed SEED= && make test-overload SEED=$$seed
 
 test-release: ## run the long tests that a release must pass, and print one table; continues after an interruption
@@ -210,6 +226,10 @@ e2e: build ## run the end-to-end tests on the real cluster in KUBECONFIG, which 
 test-crashes: build ## kill the operator in each step of a change, and fail each call and write once; uses the cluster in the kubeconfig like make e2e, or the local test cluster if there is no kubeconfig
 	@if [ -n "$${KUBECONFIG:-}" ] || [ -f "$$HOME/.kube/config" ]; then E2E_TESTS=OperatorKillTest,OperatorCrashTest bin/e2e; else \
 	   $(TESTS) $(LAB_MODULE) -Dtest='OperatorKillTest,OperatorCrashTest' -Dexcluded.groups=real; fi
+
+.PHONY: test-long
+test-long: build ## run the searches through many generated cases, which make test leaves to CI
+	@$(TESTS) $(all_results) -Dgroups=long
 
 .PHONY: test-slow
 test-slow: build ## run the tests that make test skips because each takes a minute: most end-to-end tests on the local test cluster, kill -9, interrupted commands

@@ -43,7 +43,7 @@
 
     <!-- JVM options for tests. make test enables only C1, because most of its processes exit before C2 pays off. -->
     <test.compilers/>
-    <excluded.groups>real | lint | mutants | crowd | crashes | slow | etcd | prometheus</excluded.groups>
+    <excluded.groups>real | mutants | crowd | crashes | slow | etcd | prometheus</excluded.groups>
     <!-- Most modules build no image. -->
     <jib.skip>true</jib.skip>
     <image.registry>docker.io/local</image.registry>
@@ -296,7 +296,7 @@
         <configuration>
           <argLine>-Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading ${test.compilers}</argLine>
           <trimStackTrace>false</trimStackTrace>
-          <!-- Test tags. Each of lint, mutants, crowd, crashes, slow, etcd and prometheus has its own make target (docs/internals/testing.md).
+          <!-- Test tags. Each of long, mutants, crowd, crashes, slow, etcd and prometheus has its own make target (docs/internals/testing.md).
                "cluster" tests start many processes, on the local test cluster or on a real one.
                "real" tests need a real Kubernetes cluster (make e2e). "embedded" tests need the local test cluster. -->
           <excludedGroups>${excluded.groups}</excludedGroups>

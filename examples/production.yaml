@@ -1,5 +1,5 @@
 # A starting point for production, for about 800 MiB of data. See docs/operate/production.md.
-# It needs three Kubernetes nodes. The commands there relax that for a trial on one node.
+# It needs three Kubernetes nodes.
 apiVersion: storage.sys/v1
 kind: RaftCluster
 metadata:

@@ -18,11 +18,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KubeClientsTest {
 
   @ParameterizedTest
-  @CsvSource({"EC,true", "RSA,false"})
-  void theKindOfAKeyIsReadFromTheKeyItself(String algorithm, boolean elliptic)
+  @CsvSource({"EC,256,true", "RSA,1024,false"})
+  void theKindOfAKeyIsReadFromTheKeyItself(String algorithm, int bits, boolean elliptic)
       throws NoSuchAlgorithmException {
-    byte[] key =
-        KeyPairGenerator.getInstance(algorithm).generateKeyPair().getPrivate().getEncoded();
+    var generator = KeyPairGenerator.getInstance(algorithm);
+    generator.initialize(bits); // An RSA key of the default size can take many seconds to find.
+    byte[] key = generator.generateKeyPair().getPrivate().getEncoded();
     String pem =
         "-----BEGIN PRIVATE KEY-----\n"
             + Base64.getMimeEncoder().encodeToString(key)

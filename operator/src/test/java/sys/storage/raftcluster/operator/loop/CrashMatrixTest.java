@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import sys.storage.harness.model.Specs;
@@ -20,6 +21,7 @@ import sys.storage.raftcluster.operator.model.World;
  * lost, or it arrives twice: every call of a whole change, one by one. The change completes, and
  * each step takes effect exactly once.
  */
+@Tag("long")
 class CrashMatrixTest {
 
   private static final int LIMIT = 80;

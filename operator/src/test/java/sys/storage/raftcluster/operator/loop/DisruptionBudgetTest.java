@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,6 +23,7 @@ import sys.storage.raftcluster.operator.model.World;
  * From every size to every size: after each pass of the operator, the evictions that the disruption
  * budget allows, of whatever ready pods, leave a majority of each configuration that is active.
  */
+@Tag("long")
 class DisruptionBudgetTest {
 
   private static final int LIMIT = 150;

@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.kubernetes.resource.ResourceTypes;
@@ -31,6 +32,7 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  * cluster becomes what was asked for, or its status names what keeps it from that. {@code make
  * test-edits SEQUENCES=n} runs it at length, each time with other edits.
  */
+@Tag("long")
 class EditsTest {
 
   private static final long SEED = Long.getLong("edits.seed", 1);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import sys.storage.harness.model.Specs;
@@ -19,6 +20,7 @@ import sys.storage.raftcluster.operator.model.World;
 import sys.storage.raftcluster.operator.report.ClusterEvent;
 
 /** A cluster sleeps and wakes up, whatever call of the operator goes wrong meanwhile. */
+@Tag("long")
 class HibernationMatrixTest {
 
   private static final int LIMIT = 80;

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import sys.storage.harness.model.Specs;
@@ -18,6 +19,7 @@ import sys.storage.raftcluster.operator.model.World;
 import sys.storage.raftcluster.operator.report.ClusterEvent;
 
 /** One of three members is left and founds a new cluster, whatever call goes wrong meanwhile. */
+@Tag("long")
 class RecoveryMatrixTest {
 
   private static final int LIMIT = 120;

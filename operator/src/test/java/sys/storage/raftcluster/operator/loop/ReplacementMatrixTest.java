@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import sys.storage.harness.model.Specs;
@@ -21,6 +22,7 @@ import sys.storage.raftcluster.operator.model.World;
  * A member is replaced while the operator is killed before or after each of its calls, or a call's
  * answer is lost, or it arrives twice: one disk is swapped for one other, by one joint change.
  */
+@Tag("long")
 class ReplacementMatrixTest {
 
   private static final int LIMIT = 80;

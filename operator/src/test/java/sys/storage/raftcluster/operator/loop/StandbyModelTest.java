@@ -1,9 +1,11 @@
 package sys.storage.raftcluster.operator.loop;
 
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sys.storage.raftcluster.operator.model.Switches;
 
+@Tag("long")
 class StandbyModelTest {
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import sys.storage.raftcluster.operator.edits.TlsStory;
  * A running cluster goes to TLS and back, and its members can speak with each other all the time.
  * {@code make test-edits} does it more often.
  */
+@Tag("long")
 class TlsSwitchTest {
 
   private static final int CHAPTERS =

@@ -37,6 +37,7 @@ import sys.storage.raft.node.testing.RealNode;
 import sys.storage.raft.node.testing.TestCluster;
 
 /** A node without one of its threads would answer some and nobody else: it ends. */
+@Tag("long")
 class ThreadDeathTest {
 
   private static final Duration END = Duration.ofSeconds(10);

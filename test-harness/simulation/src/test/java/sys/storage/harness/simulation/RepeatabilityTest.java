@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.simulation.script.Parser;
@@ -15,6 +16,7 @@ import sys.storage.harness.simulation.script.Scenario;
 import sys.storage.harness.simulation.script.play.Player;
 
 /** A seed is a run: everything that happens follows from it. */
+@Tag("long")
 final class RepeatabilityTest {
 
   private static final int SEEDS = 5;

@@ -6,6 +6,7 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import sys.storage.harness.seeds.TestSeed;
@@ -27,6 +28,7 @@ final class SeedsTest {
   private static final int STANDBYS = 20;
 
   @Test
+  @Tag("long")
   void membersThatAreSetDifferentlyExecuteTheSame() {
     var seeds = new SplittableRandom(TestSeed.VALUE);
     LongStream.concat(LongStream.rangeClosed(1, STATES), seeds.longs(STATES))
@@ -34,6 +36,7 @@ final class SeedsTest {
   }
 
   @Test
+  @Tag("long")
   void watchesKeepWhatEtcdPromises() {
     var seeds = new SplittableRandom(TestSeed.VALUE);
     LongStream.concat(LongStream.rangeClosed(1, WATCHES), seeds.longs(WATCHES))
@@ -41,6 +44,7 @@ final class SeedsTest {
   }
 
   @Test
+  @Tag("long")
   void standbysFollowAndTakeOverSafely() {
     var seeds = new SplittableRandom(TestSeed.VALUE);
     LongStream.concat(LongStream.rangeClosed(1, STANDBYS), seeds.longs(STANDBYS))

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import sys.storage.harness.disk.MemoryDisk;
@@ -21,6 +22,7 @@ import sys.storage.harness.seeds.TestSeed;
  * what was recovered is written to, stopped and recovered again.
  */
 @Timeout(value = 1, unit = TimeUnit.HOURS) // for larger counts; the usual ones take seconds
+@Tag("long")
 final class CrashPointTest {
 
   private static final int HISTORIES = Integer.getInteger("storage.histories", 6);

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import sys.storage.harness.seeds.TestSeed;
  * finds all that was confirmed.
  */
 @Timeout(value = 1, unit = TimeUnit.HOURS) // for larger counts; the usual ones take seconds
+@Tag("long")
 final class DiskErrorTest {
 
   private static final int HISTORIES = Integer.getInteger("storage.histories.with.errors", 2);

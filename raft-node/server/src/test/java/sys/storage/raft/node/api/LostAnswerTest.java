@@ -78,7 +78,7 @@ class LostAnswerTest {
       throws Exception {
     try (var cluster = TestCluster.of(directory, 1);
         var losing = new LosingProxy(cluster.leader().api(), Integer.MAX_VALUE);
-        KvClient client = client(losing)) {
+        KvClient client = client(losing, Patience.stretched(Duration.ofSeconds(8)))) {
       assertThat(client.put("doubt", new byte[0])).isInstanceOf(Outcome.Unknown.class);
       assertThat(losing.lost()).isGreaterThan(1);
       try (KvClient direct = cluster.client()) {
@@ -88,11 +88,13 @@ class LostAnswerTest {
   }
 
   private static KvClient client(LosingProxy proxy) {
+    return client(proxy, Duration.ofMinutes(1));
+  }
+
+  private static KvClient client(LosingProxy proxy, Duration deadline) {
     return new KvClient(
         new KvClientOptions(
-            List.of(proxy.uri()),
-            Duration.ofMinutes(1),
-            Patience.stretched(Duration.ofSeconds(2))));
+            List.of(proxy.uri()), deadline, Patience.stretched(Duration.ofSeconds(2))));
   }
 
   private static long version(KvClient client, String key) {

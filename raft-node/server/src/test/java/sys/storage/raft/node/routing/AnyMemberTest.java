@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,7 @@ class AnyMemberTest {
   }
 
   @Test
+  @Tag("long")
   void aReadReplicaAnswersAsALeader(@TempDir Path directory) throws Exception {
     try (var cluster = new ProxiedCluster(directory)) {
       TestNode replica = cluster.addReadReplica();
@@ -64,6 +66,7 @@ class AnyMemberTest {
   }
 
   @Test
+  @Tag("long")
   void aFollowerWithoutALinkAnswersAsALeader(@TempDir Path directory) throws Exception {
     try (var cluster = new ProxiedCluster(directory)) {
       assertAsAtLeader(cluster, new WithoutLink(cluster));
@@ -71,6 +74,7 @@ class AnyMemberTest {
   }
 
   @Test
+  @Tag("long")
   void aRemovedMemberAnswersRequestsForKeysAsALeader(@TempDir Path directory) throws Exception {
     try (var cluster = new ProxiedCluster(directory)) {
       var removed = new AtomicReference<>(cluster.addRemovedMember());
@@ -92,6 +96,7 @@ class AnyMemberTest {
 
   @ParameterizedTest
   @ValueSource(ints = {7, 10})
+  @Tag("long")
   void aFollowerOfAnEarlierReleaseAnswersAsALeader(int level, @TempDir Path directory)
       throws Exception {
     // If the leader offers no link, a follower refuses these requests or cannot confirm its state.

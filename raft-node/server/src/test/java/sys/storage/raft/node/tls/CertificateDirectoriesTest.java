@@ -28,6 +28,7 @@ import sys.storage.raft.node.tls.CertificateDirectories.Defect;
 import sys.storage.raft.node.tls.CertificateDirectories.Usable;
 
 /** A member loads each generated directory, or names the file that it refuses. */
+@Tag("long")
 class CertificateDirectoriesTest {
 
   private final CertificateDirectories directories = new CertificateDirectories(TestSeed.VALUE);

@@ -7,6 +7,7 @@ import static sys.storage.raft.node.testing.TestCluster.PATIENCE;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -81,7 +82,12 @@ class PeerSecretTest {
       cluster.start("n1");
       cluster.nodes().forEach(this::awaitRequirement);
 
-      early.send(ByteBuffer.allocate(1));
+      try {
+        early.send(ByteBuffer.allocate(1));
+      } catch (IOException e) {
+        // The member can close the connection before the write has returned.
+        assertThat(e).hasCauseInstanceOf(ClosedChannelException.class);
+      }
       await().atMost(PATIENCE).until(() -> !early.isOpen());
       assertThat(first.process().transport().counters().malformedFrames())
           .as("frames that were read")

@@ -10,7 +10,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
-import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.Random;
@@ -22,7 +21,6 @@ import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.StateMachine;
 
 /** The layers of the product and the purity of its core, as the design states them. */
-@ArchTag("lint")
 @AnalyzeClasses(packages = "sys.storage", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
 
@@ -250,7 +248,7 @@ class ArchitectureTest {
           .resideOutsideOfPackage("sys.storage.raft.node.memory..")
           .should()
           .callMethod(Runtime.class, "maxMemory")
-          .because("budgets that nothing adds up can exceed the heap (docs/operate/production.md)");
+          .because("budgets that nothing adds up can exceed the heap (see Share)");
 
   @ArchTest
   static final ArchRule fragmentsAreSentThroughSessionWire =

@@ -3,10 +3,8 @@ package sys.storage.harness.lab.documents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -57,24 +55,6 @@ final class ClassNamesTest {
   }
 
   private static List<Path> sources() throws IOException {
-    var files = new ArrayList<Path>();
-    for (String top :
-        List.of("crd", "operator", "raft-node", "test-harness", "manifests", "charts")) {
-      collect(ROOT.resolve(top), files);
-    }
-    return files;
-  }
-
-  /** Skips the build output, which other tests change meanwhile. */
-  private static void collect(Path directory, List<Path> files) throws IOException {
-    try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
-      for (Path entry : entries) {
-        if (Files.isDirectory(entry) && !entry.endsWith("target")) {
-          collect(entry, files);
-        } else if (entry.toString().matches(".*\\.(java|proto|tla|yaml)")) {
-          files.add(entry);
-        }
-      }
-    }
+    return SourceTree.files(".*\\.(java|proto|tla|yaml)");
   }
 }

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Each {@code make TARGET} that a document names does something, or says that it is not built. */
@@ -33,14 +32,10 @@ final class CommandsTest {
   }
 
   private static Set<String> targets() throws IOException {
-    try (Stream<Path> documents = Files.walk(ROOT.resolve("docs"))) {
-      return Stream.concat(
-              documents.filter(path -> path.toString().endsWith(".md")),
-              Stream.of(ROOT.resolve("README.md"), ROOT.resolve("CONTRIBUTING.md")))
-          .flatMap(document -> MAKE.matcher(text(document)).results())
-          .map(result -> result.group(1))
-          .collect(Collectors.toCollection(TreeSet::new));
-    }
+    return LinksTest.documents().stream()
+        .flatMap(document -> MAKE.matcher(text(document)).results())
+        .map(result -> result.group(1))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private static String text(Path file) {

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Each link from one document to another leads to a file and a heading that are there. */
@@ -20,6 +20,7 @@ final class LinksTest {
   private static final Pattern CODE = Pattern.compile("(?s)```.*?```|`[^`\n]*`");
   private static final Pattern FENCED = Pattern.compile("(?s)```.*?```");
   private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
+  private static final Pattern MENTION = Pattern.compile("docs/[a-z/-]+\\.md(#[a-z-]+)?");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
 
   @Test
@@ -40,14 +41,26 @@ final class LinksTest {
     assertThat(broken).isEmpty();
   }
 
+  /** Installed alerts and the messages of earlier releases cannot follow a page that moves. */
+  @Test
+  void theLinksOfEarlierReleasesStillLeadSomewhere() throws IOException {
+    assertThat(Files.readAllLines(ROOT.resolve("test-harness/released/links.txt")))
+        .isNotEmpty()
+        .allMatch(target -> isThere(ROOT.resolve("README.md"), target));
+  }
+
+  @Test
+  void everyPageThatTheCodeNamesExists() throws IOException {
+    var named = new TreeSet<String>();
+    for (Path file : SourceTree.files(".*\\.(java|yaml|tla|py)|(bin|scripts)/.*|Makefile")) {
+      MENTION.matcher(Files.readString(file)).results().forEach(it -> named.add(it.group()));
+    }
+    assertThat(named).isNotEmpty().allMatch(target -> isThere(ROOT.resolve("README.md"), target));
+  }
+
   /** Pages of the archive are left out: their links hold where the archive is unpacked. */
   static List<Path> documents() throws IOException {
-    try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
-      return Stream.concat(
-              docs.filter(path -> path.toString().endsWith(".md")),
-              Stream.of(ROOT.resolve("README.md"), ROOT.resolve("CONTRIBUTING.md")))
-          .toList();
-    }
+    return SourceTree.files("(?!docs/archive/).*\\.md");
   }
 
   private static boolean isThere(Path document, String target) {
@@ -75,7 +88,8 @@ final class LinksTest {
 
   /** Returns the anchor that GitHub gives a heading. */
   private static String anchor(String heading) {
-    return heading
+    return LINK.matcher(heading)
+        .replaceAll("")
         .toLowerCase(Locale.ROOT)
         .replaceAll("[^\\p{L}\\p{N}_\\- ]", "")
         .replace(' ', '-');

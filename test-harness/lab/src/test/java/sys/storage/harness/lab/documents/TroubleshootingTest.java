@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** {@code docs/repair/messages.md} quotes what the programs really say. */
@@ -49,15 +48,9 @@ final class TroubleshootingTest {
   }
 
   private static String sources() throws IOException {
-    try (Stream<Path> programs = Files.list(ROOT.resolve("bin"));
-        Stream<Path> all = Files.walk(ROOT)) {
-      Stream<Path> java =
-          all.filter(path -> path.toString().endsWith(".java"))
-              .filter(path -> path.toString().contains("/src/main/"));
-      return Stream.concat(java, programs)
-          .map(TroubleshootingTest::text)
-          .collect(Collectors.joining("\n"));
-    }
+    return SourceTree.files(".*/src/main/.*\\.java|(bin|scripts)/.*").stream()
+        .map(TroubleshootingTest::text)
+        .collect(Collectors.joining("\n"));
   }
 
   private static String text(Path file) {

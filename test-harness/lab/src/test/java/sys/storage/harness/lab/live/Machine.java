@@ -15,6 +15,29 @@ import java.util.stream.Stream;
  * The machine below a local Kubernetes cluster: its components, and the processes and networks of
  * its pods. {@code E2E_MACHINE} names a directory with the commands {@code kube-proc}, {@code
  * kube-partition} and {@code kube-heal}; without it such tests are skipped.
+ *
+ * <ul>
+ *   <li>{@code kube-proc kill kube-apiserver}: kills the API server, which stays down.
+ *   <li>{@code kube-proc start kube-apiserver}: starts the API server with its former data.
+ *   <li>{@code kube-proc restart kube-controller-manager kube-scheduler kubelet kube-proxy
+ *       coredns}: restarts these components, so that they reconnect at once.
+ *   <li>{@code kube-partition NAMESPACE/POD -- NAMESPACE/POD}: silently drops every packet between
+ *       the two pods.
+ *   <li>{@code kube-partition NAMESPACE/POD -- @api}: silently drops every packet between the pod
+ *       and the API server.
+ *   <li>{@code kube-heal}: ends all partitions.
+ * </ul>
+ *
+ * <p>Each command must exit with 0 within two minutes. The tests also send signals to the processes
+ * of pods, which they find by the pod's UID in {@code /proc/PID/cgroup}. The pods must therefore
+ * run on the same machine as the tests.
+ *
+ * <p>{@code E2E_TESTS=NodeFailuresTest,ProductionDayTest make e2e} stops, drains and replaces
+ * Kubernetes nodes. These two tests need four workers in three zones, and a storage class {@code
+ * node} with local volumes. The default class must offer {@code ReadWriteMany}. {@code E2E_MACHINE}
+ * must also have {@code kube-node}, with the actions {@code stop}, {@code start} and {@code delete
+ * NAME…}, {@code add NAME ZONE} and {@code run NAME COMMAND…}. The other tests expect a single
+ * Kubernetes node.
  */
 final class Machine {
 
@@ -63,7 +86,7 @@ final class Machine {
     run("kube-partition", path(pod), "--", "@api");
   }
 
-  /** Changes the Kubernetes nodes with {@code kube-node}; see docs/internals/testing.md. */
+  /** Changes the Kubernetes nodes with {@code kube-node}. */
   void node(String action, List<String> arguments) {
     run("kube-node", Stream.concat(Stream.of(action), arguments.stream()).toArray(String[]::new));
   }

@@ -22,6 +22,7 @@ import sys.storage.raftcluster.api.MemberRole;
 /** Members that receive the log, answer reads, and never vote. */
 @Tag("cluster")
 @Live
+@Tag("long")
 class ReadReplicaTest {
 
   private static final int WRITES = 20;

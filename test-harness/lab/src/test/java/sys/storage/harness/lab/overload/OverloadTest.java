@@ -25,6 +25,29 @@ import sys.storage.raft.etcd.api.LeaseGrpc;
 /**
  * Runs the {@link Mix} of each seed against a new cluster. {@code overload.seeds} lists the seeds.
  * With {@code overload.duration}, such as {@code 30m}, fresh seeds run until that time is over.
+ *
+ * <p>{@code make test-overload} runs four fixed seeds, and {@code DURATION=30m} draws fresh ones.
+ * Each seed starts three voters and a read replica with the default heap. The seed chooses the
+ * data, crowds of fast and slow clients, TLS and pauses. Every route and RPC is sent at least once,
+ * except those that {@code RouteTypes} lists. Some clients have deadlines below 200 ms. Even seeds
+ * enable authentication, add clients with wrong passwords, and log in beside the small puts, with
+ * the same time limit.
+ *
+ * <p>A member may refuse any request of this load. A seed fails if:
+ *
+ * <ul>
+ *   <li>a member ends, or logs an {@code OutOfMemoryError};
+ *   <li>the term changes. The election timeout is 2 s, because four members and their clients may
+ *       share two cores;
+ *   <li>a small put beside the load fails or takes more than 15 s. A paused member is exempt until
+ *       it has caught up;
+ *   <li>a member lacks a small put that was acknowledged;
+ *   <li>a queue or a share of the memory is not empty after the clients have disconnected.
+ * </ul>
+ *
+ * <p>The test prints one line for each seed, with the mix and the replies by status. The members'
+ * logs are in {@code test-harness/lab/target/overload/}. A seed repeats the requests but not their
+ * timing, so a failure may need several runs to recur.
  */
 @Tag("crowd")
 final class OverloadTest {

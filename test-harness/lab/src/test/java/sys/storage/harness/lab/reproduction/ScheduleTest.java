@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -25,6 +26,7 @@ import sys.storage.harness.linearizability.verdict.Verdict;
 /**
  * Each schedule shows what it claims, its control nothing, and nothing is claimed without cause.
  */
+@Tag("long")
 class ScheduleTest {
 
   @TempDir Path directory = Path.of("");

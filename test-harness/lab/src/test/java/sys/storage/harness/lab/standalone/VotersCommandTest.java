@@ -47,6 +47,7 @@ import sys.storage.raft.node.voters.Steps;
 import sys.storage.raft.node.voters.VoterChange;
 
 /** The commands of docs/operate/standalone.md, with real processes. */
+@Tag("long")
 class VotersCommandTest {
 
   private static final String PROGRAM =

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import sys.storage.harness.linearizability.proof.Comparison;
 
 /** The comparison with brute force finds each of these faults when it is put into the checker. */
+@Tag("long")
 class MutantsTest {
 
   private static final Path MODULE =

@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,6 +32,7 @@ import sys.storage.harness.linearizability.verdict.Verdict;
 import sys.storage.harness.seeds.TestSeed;
 
 /** Short cuts, counterexamples and changed histories, against the definition. */
+@Tag("long")
 class CheckerAgainstBruteForceTest {
 
   private static final CheckerOptions OPTIONS = CheckerOptions.standard().withWorkers(1);

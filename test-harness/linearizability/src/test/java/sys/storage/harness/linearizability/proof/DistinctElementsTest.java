@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sys.storage.harness.linearizability.history.Operation;
 import sys.storage.harness.linearizability.history.Outcome;
@@ -26,6 +27,7 @@ import sys.storage.harness.linearizability.search.SearchResult;
 import sys.storage.harness.seeds.TestSeed;
 
 /** Queues into which each element is put once are decided as the definition does. */
+@Tag("long")
 class DistinctElementsTest {
 
   private static final FifoQueue QUEUE = new FifoQueue();

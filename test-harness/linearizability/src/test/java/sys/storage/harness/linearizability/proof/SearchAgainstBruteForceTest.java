@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import sys.storage.harness.linearizability.history.Operation;
@@ -19,6 +20,7 @@ import sys.storage.harness.linearizability.search.SearchResult;
 import sys.storage.harness.seeds.TestSeed;
 
 /** The search gives the verdict of the definition, with any reductions on or off. */
+@Tag("long")
 class SearchAgainstBruteForceTest {
 
   /** In all; -Dlinearizability.histories=1000000 for the long run. */

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sys.storage.harness.mutation.Edit;
 import sys.storage.harness.mutation.Mutant;
 import sys.storage.harness.simulation.SeedRun;
 
 /** That mutants die of what is broken in them, and of nothing else. */
+@Tag("long")
 final class MutantsTest {
 
   private static final Mutant NOTHING_BROKEN =

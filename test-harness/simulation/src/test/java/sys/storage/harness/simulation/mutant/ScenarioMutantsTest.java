@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import sys.storage.harness.mutation.Mutant;
@@ -18,6 +19,7 @@ import sys.storage.harness.mutation.MutantWorld;
 import sys.storage.harness.simulation.script.play.ScenarioText;
 
 /** Each scenario fails when the product has the bug that it is about. */
+@Tag("long")
 final class ScenarioMutantsTest {
 
   private static final Path SCENARIOS = Path.of("src/test/resources/scenarios");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.StringReader;
 import java.util.Map;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xml.sax.InputSource;
@@ -14,6 +15,7 @@ import sys.storage.harness.simulation.mutant.ShrinkingSeed;
 import sys.storage.harness.simulation.mutant.ShrunkMutant;
 
 /** Runs that notice a mutant, made small. */
+@Tag("long")
 final class ShrinkerTest {
 
   private static final int SEEDS = 60;

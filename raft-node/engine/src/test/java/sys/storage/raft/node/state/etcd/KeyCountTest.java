@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +48,7 @@ import sys.storage.raft.node.state.history.HistoryRetention;
 import sys.storage.raft.node.state.settings.ReplicatedSettings;
 
 /** Compares counts and pages with a model that keeps the set of live keys of every revision. */
+@Tag("long")
 final class KeyCountTest {
 
   private static final int KEYS = 6_000;
