@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.loop;
 
+import org.junit.jupiter.api.Tag;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ import sys.storage.raftcluster.operator.model.Broken;
  * No disk is lost by installing, removing, upgrading and deleting in any order. {@code make
  * test-edits} does it more often.
  */
+@Tag("long")
 class LifecycleTest {
 
   private static final long SEED = Long.getLong("edits.seed", 1);

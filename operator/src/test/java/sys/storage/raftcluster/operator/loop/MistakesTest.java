@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.loop;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -18,6 +19,7 @@ import sys.storage.raftcluster.operator.edits.EditedCluster;
 import sys.storage.raftcluster.operator.edits.HastyUser;
 
 /** What cannot be is told once, by its cause, and can be taken back. */
+@Tag("long")
 class MistakesTest {
 
   private static final String CANNOT_GROW = "only dynamically provisioned pvc can be resized";

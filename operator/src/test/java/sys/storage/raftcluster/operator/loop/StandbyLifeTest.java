@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.loop;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -14,6 +15,7 @@ import sys.storage.raftcluster.operator.edits.EditedCluster;
 import sys.storage.raftcluster.operator.edits.StandbyStory;
 
 /** A standby with the whole reconciler and an API server. */
+@Tag("long")
 class StandbyLifeTest {
 
   private static final String PASSWORD = "correct-horse";

@@ -35,6 +35,7 @@ import sys.storage.raft.node.testing.RealNode;
 import sys.storage.raft.node.testing.TestCluster;
 
 /** How a node's process begins and ends: exit codes, signals, and what it says. */
+@Tag("long")
 public class ProcessTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();

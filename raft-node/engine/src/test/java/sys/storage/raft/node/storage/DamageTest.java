@@ -1,5 +1,6 @@
 package sys.storage.raft.node.storage;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -31,6 +32,7 @@ import sys.storage.raft.node.snapshot.SnapshotStore;
  * metadata; the loss of segments and snapshots that the newest snapshot stands for.
  */
 @Timeout(value = 1, unit = TimeUnit.HOURS) // for larger counts; the usual ones take seconds
+@Tag("long")
 final class DamageTest {
 
   private static final int FLIPS = Integer.getInteger("storage.flips", 10_000);

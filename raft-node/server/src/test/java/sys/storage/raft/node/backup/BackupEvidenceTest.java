@@ -1,5 +1,6 @@
 package sys.storage.raft.node.backup;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
 import static sys.storage.raft.node.testing.TestCluster.PATIENCE;
@@ -27,6 +28,7 @@ import sys.storage.raft.node.testing.Http;
 import sys.storage.raft.node.testing.TestCluster;
 
 /** What a successful backup promises about its contents. */
+@Tag("long")
 class BackupEvidenceTest {
 
   private final Path directory;

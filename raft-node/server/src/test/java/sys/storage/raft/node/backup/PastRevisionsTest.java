@@ -1,5 +1,6 @@
 package sys.storage.raft.node.backup;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,6 +23,7 @@ import sys.storage.raft.node.state.read.StateHash;
 import sys.storage.raft.node.testing.RandomLog;
 
 /** A backup and the log behind it give back the state of each revision, not only a similar one. */
+@Tag("long")
 class PastRevisionsTest {
 
   private static final int ENTRIES = 3_000;

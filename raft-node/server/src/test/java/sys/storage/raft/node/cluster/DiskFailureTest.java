@@ -1,5 +1,6 @@
 package sys.storage.raft.node.cluster;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
 import static sys.storage.raft.node.testing.TestCluster.PATIENCE;
@@ -23,6 +24,7 @@ import sys.storage.raft.node.testing.Http;
 import sys.storage.raft.node.testing.TestCluster;
 
 /** A whole node on a disk that fails: it says so, stops where it must, and keeps its word. */
+@Tag("long")
 class DiskFailureTest {
 
   private final DiskNodes nodes = new DiskNodes();

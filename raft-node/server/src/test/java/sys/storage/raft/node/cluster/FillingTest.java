@@ -1,5 +1,6 @@
 package sys.storage.raft.node.cluster;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
 import static sys.storage.raft.node.testing.TestCluster.PATIENCE;
@@ -22,6 +23,7 @@ import sys.storage.raft.node.testing.Http;
 import sys.storage.raft.node.testing.TestCluster;
 
 /** Ordinary writing fills the memory or the volume, whatever is written; deletions heal both. */
+@Tag("long")
 class FillingTest {
 
   private static final long SMALL = 24 << 20;

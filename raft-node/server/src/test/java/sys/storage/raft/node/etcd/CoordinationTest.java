@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code make test-etcd} checks that the recorded responses are what a real etcd answers.
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("long")
 class CoordinationTest {
 
   private static final Path RECORDED =

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.standbylink;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
 import static sys.storage.raft.node.testing.TestCluster.PATIENCE;
@@ -27,6 +28,7 @@ import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.testing.Http;
 
 /** When a standby may take over, and what the other clusters then do. */
+@Tag("long")
 class PromotionTest {
 
   /** Longer than a standby waits for a primary that does not answer. */

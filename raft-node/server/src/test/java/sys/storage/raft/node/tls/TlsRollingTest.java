@@ -1,5 +1,6 @@
 package sys.storage.raft.node.tls;
 
+import org.junit.jupiter.api.Tag;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
@@ -28,6 +29,7 @@ import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.TlsFixture;
 
 /** A cluster moves to TLS and back, member by member, while a client writes. */
+@Tag("long")
 class TlsRollingTest {
 
   private static final List<String> NAMES = List.of("n0", "n1", "n2");

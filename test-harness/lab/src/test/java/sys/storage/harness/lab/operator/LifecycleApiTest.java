@@ -1,5 +1,6 @@
 package sys.storage.harness.lab.operator;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.lab.operator.OperatedCluster.NAME;
 import static sys.storage.harness.lab.operator.OperatedCluster.await;
@@ -24,6 +25,7 @@ import sys.storage.raftcluster.operator.RaftOperator;
  * operator, paused or not, in each way of cascading, and by the deletion of its definition: against
  * the garbage collector of the embedded server, and that of a real one.
  */
+@Tag("long")
 final class LifecycleApiTest {
 
   /** Begins with a deletion in the foreground while paused, and then that of the definition. */

@@ -1,5 +1,6 @@
 package sys.storage.harness.lab.reproduction;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -14,6 +15,7 @@ import org.openqa.selenium.WebElement;
 import sys.storage.harness.lab.page.Browser;
 
 /** The report in a real browser. */
+@Tag("long")
 class ReportPageTest {
 
   @TempDir private Path directory = Path.of("");

@@ -1,5 +1,6 @@
 package sys.storage.harness.kubernetes.contract;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.BufferedReader;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that people type, with the real kubectl. */
+@Tag("long")
 class KubectlContractTest extends ContractTest {
   private static final String WIDGET =
       """

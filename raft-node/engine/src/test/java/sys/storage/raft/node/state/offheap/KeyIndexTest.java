@@ -1,5 +1,6 @@
 package sys.storage.raft.node.state.offheap;
 
+import net.jqwik.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import sys.storage.raft.node.state.command.Key;
 
+@Tag("long")
 final class KeyIndexTest {
 
   /** Long keys: so few of them leave enough behind for new trees. */
