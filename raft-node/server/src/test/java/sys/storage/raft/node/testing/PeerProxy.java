@@ -8,10 +8,15 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.configuration.MemberId;
@@ -28,6 +33,7 @@ public final class PeerProxy implements AutoCloseable {
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
   private final int level;
   private Predicate<Flow> held = _ -> false;
+  private volatile Function<Flow, Optional<SlowPath>> paths = _ -> Optional.empty();
 
   private record Connection(Socket caller, String handshake, MemberId target) {
     boolean isLink() {
@@ -89,6 +95,21 @@ public final class PeerProxy implements AutoCloseable {
     hold(flow -> flow.connection().involves(member));
   }
 
+  /**
+   * Puts one member behind a slow path. Its present and later connections share the bandwidth of
+   * each direction.
+   */
+  public void limit(TestNode member, long bitsPerSecond, Duration roundTrip) {
+    var toMember = new SlowPath(bitsPerSecond, roundTrip.dividedBy(2));
+    var fromMember = new SlowPath(bitsPerSecond, roundTrip.dividedBy(2));
+    paths =
+        flow -> {
+          boolean inbound = flow.connection().target().equals(member.id()) != flow.towardCaller();
+          return Optional.of(inbound ? toMember : fromMember)
+              .filter(_ -> flow.connection().involves(member));
+        };
+  }
+
   /** Delivers all bytes that were held back, and all later ones. */
   public void heal() {
     hold(_ -> false);
@@ -132,13 +153,34 @@ public final class PeerProxy implements AutoCloseable {
   private void copy(Socket from, Socket to, Flow flow) throws IOException, InterruptedException {
     to.setTcpNoDelay(true);
     var buffer = new byte[16 << 10];
-    while (true) {
-      int count = from.getInputStream().read(buffer);
-      awaitPassage(flow);
-      if (count < 0) {
-        return;
+    try (var arrivals = Executors.newSingleThreadExecutor(Thread.ofVirtual().factory())) {
+      while (true) {
+        int count = from.getInputStream().read(buffer);
+        awaitPassage(flow);
+        if (count < 0) {
+          return;
+        }
+        Optional<SlowPath> path = paths.apply(flow);
+        if (path.isEmpty()) {
+          to.getOutputStream().write(buffer, 0, count);
+          continue;
+        }
+        int packetBytes = path.get().packetBytes();
+        for (int start = 0; start < count; start += packetBytes) {
+          byte[] packet = Arrays.copyOfRange(buffer, start, Math.min(count, start + packetBytes));
+          long arrivalNanos = path.get().transmit(packet.length);
+          arrivals.execute(() -> deliver(packet, to, arrivalNanos));
+        }
       }
-      to.getOutputStream().write(buffer, 0, count);
+    }
+  }
+
+  private static void deliver(byte[] packet, Socket to, long arrivalNanos) {
+    try {
+      Thread.sleep(Duration.ofNanos(arrivalNanos - System.nanoTime()));
+      to.getOutputStream().write(packet);
+    } catch (IOException | InterruptedException _) {
+      // The receiver has disconnected, which ends the opposite flow and thereby this one.
     }
   }
 
