@@ -1,0 +1,61 @@
+package sys.storage.raft.node.process;
+
+import java.time.Duration;
+import java.util.List;
+import sys.storage.raft.node.admin.ClusterAlarms;
+import sys.storage.raft.node.admin.PeriodicCheck;
+import sys.storage.raft.node.admin.SplitRestoreDetector;
+import sys.storage.raft.node.admin.StateDivergenceDetector;
+import sys.storage.raft.node.adminapi.PeerAdminClient;
+import sys.storage.raft.node.member.MemberOptions;
+import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.SnapshotScrubber;
+import sys.storage.raft.node.telemetry.UnsafeModeWarningLogger;
+
+/** What a member does without a request: its checks, and the link of a standby to its primary. */
+final class BackgroundWork implements AutoCloseable {
+
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
+  private final Engine engine;
+  private final ClusterAlarms alarms;
+  private final List<PeriodicCheck> checks;
+  private final UnsafeModeWarningLogger warning;
+
+  /** Starts the work. The engine must be running. */
+  BackgroundWork(Engine engine, SplitRestoreDetector split) {
+    this.engine = engine;
+    RaftNode node = engine.node;
+    MemberOptions options = engine.options;
+    PeerAdminClient reports = engine.reports;
+    alarms = new ClusterAlarms(node, reports, split);
+    engine.standby.start();
+    engine.levels.start();
+    checks =
+        List.of(
+            PeriodicCheck.start(
+                "state-comparison",
+                options.stateComparisonInterval(),
+                new StateDivergenceDetector(node, reports, engine.violations)::check),
+            PeriodicCheck.start(
+                "snapshot-scrubber",
+                options.stateComparisonInterval(),
+                new SnapshotScrubber(node)::check),
+            PeriodicCheck.start(
+                "advertised-urls", CHECK_INTERVAL, () -> engine.addresses.askPeers(reports)),
+            PeriodicCheck.start("split-restore", CHECK_INTERVAL, split::check));
+    warning = UnsafeModeWarningLogger.start(options.safetyMode());
+  }
+
+  ClusterAlarms alarms() {
+    return alarms;
+  }
+
+  @Override
+  public void close() {
+    engine.levels.close();
+    checks.forEach(PeriodicCheck::close);
+    engine.standby.close();
+    warning.close();
+  }
+}

@@ -1,0 +1,88 @@
+package sys.storage.raft.node.process;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import sys.storage.raft.node.admin.ClusterAlarms;
+import sys.storage.raft.node.api.ApiPort;
+import sys.storage.raft.node.api.ShutdownDrain;
+import sys.storage.raft.node.clientlog.ClientLog;
+import sys.storage.raft.node.earlierrelease.GrpcLeaderForwarder;
+import sys.storage.raft.node.earlierrelease.HttpLeaderForwarder;
+import sys.storage.raft.node.etcd.EtcdPort;
+import sys.storage.raft.node.etcd.PortBinding;
+import sys.storage.raft.node.login.Passwords;
+import sys.storage.raft.node.page.MemberFeed;
+import sys.storage.raft.node.settings.NodeSettings;
+import sys.storage.raft.node.tls.NodeTls;
+
+/**
+ * The ports for clients.
+ *
+ * @param etcd empty if the etcd API is disabled
+ */
+record ClientPorts(ApiPort api, Optional<EtcdPort> etcd, ShutdownDrain drain)
+    implements AutoCloseable {
+
+  static PortBinding etcdBinding(NodeSettings settings) {
+    // A member starts even if the default port is taken, because it may run beside a real etcd.
+    return new PortBinding(
+            new InetSocketAddress(settings.bindAddress, settings.etcdPort),
+            settings.needsEtcdPort || settings.etcdPort != NodeSettings.ETCD_PORT);
+  }
+
+  static ClientPorts open(
+      NodeSettings settings,
+      Optional<NodeTls> tls,
+      Engine engine,
+      ClusterAlarms alarms,
+      MemberFeed feed,
+      PortBinding etcdBinding)
+      throws IOException {
+    var clientLog = new ClientLog();
+    // The ports share this object, so that the process verifies only one password at a time.
+    var passwords = new Passwords(clientLog, engine.metrics.registry());
+    var drain = new ShutdownDrain();
+    var api =
+        new ApiPort(
+            engine.standby.cluster(),
+            passwords,
+            clientLog,
+            engine.addresses,
+            engine.calls,
+            new HttpLeaderForwarder(engine.calls, engine.store),
+            tls,
+            engine.metrics,
+            engine.account,
+            feed,
+            drain,
+            settings.readReplica,
+            settings.connectionsPerClient,
+            settings.bindAddress,
+            settings.clientPort);
+    Optional<EtcdPort> etcd =
+        settings.etcdPort == 0
+            ? Optional.empty()
+            : Optional.of(
+                EtcdPort.open(
+                    engine.state(),
+                    engine.addresses,
+                    engine.store,
+                    alarms,
+                    new GrpcLeaderForwarder(engine.store, engine.addresses, tls),
+                    passwords,
+                    clientLog,
+                    tls,
+                    engine.metrics,
+                    engine.account,
+                    settings.connectionsPerClient,
+                    etcdBinding));
+    return new ClientPorts(api, etcd, drain);
+  }
+
+  @Override
+  public void close() {
+    etcd.ifPresent(EtcdPort::close);
+    api.close();
+  }
+}

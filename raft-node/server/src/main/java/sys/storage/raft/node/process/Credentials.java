@@ -1,0 +1,50 @@
+package sys.storage.raft.node.process;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.tls.UnusableFileException;
+import sys.storage.raft.node.adminapi.AdminAuthenticator;
+import sys.storage.raft.node.settings.NodeSettings;
+import sys.storage.raft.node.telemetry.NodeMetrics;
+import sys.storage.raft.node.telemetry.RefusedFileMetrics;
+import sys.storage.raft.node.tls.NodeTls;
+
+/**
+ * The certificates and secrets of a member, which follow their files while it runs.
+ *
+ * @param tls empty if the member does not use TLS
+ */
+record Credentials(Optional<NodeTls> tls, AdminAuthenticator admin) implements AutoCloseable {
+
+  static Credentials open(NodeSettings settings) throws IOException {
+    Optional<Path> directory = settings.tlsDir();
+    return new Credentials(
+        directory.isPresent() ? Optional.of(NodeTls.open(directory.get())) : Optional.empty(),
+        new AdminAuthenticator(settings.adminSecrets()));
+  }
+
+  void showIn(NodeMetrics metrics) {
+    tls.ifPresent(it -> metrics.watchCertificate(() -> it.notAfter().getEpochSecond()));
+    RefusedFileMetrics.registerAdminSecrets(metrics.registry(), admin::problem);
+    tls.ifPresent(it -> RefusedFileMetrics.registerTls(metrics.registry(), it::problem));
+  }
+
+  Optional<String> fileProblem() {
+    return Stream.concat(tls.flatMap(NodeTls::problem).stream(), admin.problem().stream())
+        .map(UnusableFileException::getMessage)
+        .reduce((first, second) -> first + "; " + second);
+  }
+
+  Optional<NodeStatus.Tls> tlsStatus() {
+    return tls.map(it -> new NodeStatus.Tls(it.mode().wireName(), it.notAfter().toString()));
+  }
+
+  @Override
+  public void close() {
+    tls.ifPresent(NodeTls::close);
+    admin.close();
+  }
+}

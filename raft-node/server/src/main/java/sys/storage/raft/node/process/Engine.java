@@ -1,0 +1,198 @@
+package sys.storage.raft.node.process;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sys.storage.raft.core.message.Message;
+import sys.storage.raft.node.admin.FeatureLevelUpgrader;
+import sys.storage.raft.node.adminapi.PeerAdminClient;
+import sys.storage.raft.node.directory.DataDirectory;
+import sys.storage.raft.node.export.ArchiveSource;
+import sys.storage.raft.node.fault.MemberFaultInjector;
+import sys.storage.raft.node.jetty.NodeHttpClient;
+import sys.storage.raft.node.lease.StoredLeases;
+import sys.storage.raft.node.member.FatalErrorHandler;
+import sys.storage.raft.node.member.MemberDependencies;
+import sys.storage.raft.node.member.MemberListener;
+import sys.storage.raft.node.member.MemberOptions;
+import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.SafetyViolations;
+import sys.storage.raft.node.member.Scheduler;
+import sys.storage.raft.node.member.ThreadLanes;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.query.QueryExecutor;
+import sys.storage.raft.node.settings.NodeSettings;
+import sys.storage.raft.node.standby.MemberClusterAccess;
+import sys.storage.raft.node.standby.StandbyFiles;
+import sys.storage.raft.node.standbylink.StandbyLink;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.history.HistoryPins;
+import sys.storage.raft.node.state.history.HistoryRetention;
+import sys.storage.raft.node.state.settings.MemoryLimit;
+import sys.storage.raft.node.store.Store;
+import sys.storage.raft.node.telemetry.MemoryMetrics;
+import sys.storage.raft.node.telemetry.NodeMetrics;
+import sys.storage.raft.node.telemetry.StandbyMetrics;
+import sys.storage.raft.node.telemetry.Telemetry;
+import sys.storage.raft.node.telemetry.TraceFile;
+import sys.storage.raft.node.transport.CopiedMemberGuard;
+import sys.storage.raft.node.transport.PeerAddresses;
+import sys.storage.raft.node.transport.PeerSecretRequirement;
+import sys.storage.raft.node.transport.PeerTransport;
+
+/** The Raft member with its state, its store and its connections to the other members. */
+final class Engine implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger(Engine.class);
+
+  final DataDirectory directory;
+  final MemberOptions options;
+  final Optional<MemberFaultInjector> faults;
+  final RaftNode node;
+  final AdvertisingPeerAddresses addresses;
+  final StandbyFiles standbyFiles;
+  final NodeMetrics metrics;
+  final MemoryAccount account;
+  final PeerSecretRequirement peerSecret;
+  final PeerTransport transport;
+  final Consumer<List<Message>> send;
+  final NodeHttpClient calls;
+  final PeerAdminClient reports;
+  final FeatureLevelUpgrader levels;
+  final Store store;
+  final StandbyLink standby;
+  final SafetyViolations violations = new SafetyViolations();
+  final ArchiveSource archive = new ArchiveSource();
+  private final KeyValueState state;
+
+  /** Connects the components. The member does not run until {@link #start}. */
+  Engine(
+      DataDirectory directory,
+      Optional<MemberFaultInjector> faults,
+      NodeSettings settings,
+      MemberOptions options,
+      PeerAddresses hosts,
+      Credentials credentials)
+      throws IOException {
+    this.directory = directory;
+    this.options = options;
+    this.faults = faults;
+    node = new RaftNode(directory, options);
+    addresses = new AdvertisingPeerAddresses(hosts, node, settings.advertisedUrls());
+    standbyFiles = new StandbyFiles(directory.root());
+    Duration retention =
+        settings.historyRetention.orElse(HistoryRetention.defaultTime(options.state()));
+    state =
+        new KeyValueState(
+            options.state(),
+            standbyFiles,
+            HistoryPins.Limits.of(options.stateBytes()),
+            MemoryLimit.retention(retention, options.stateBytes()));
+    metrics = new NodeMetrics(node, state, options.safetyMode());
+    account = MemoryAccount.ofThisProcess(directory.root());
+    peerSecret =
+        new PeerSecretRequirement(
+            directory, settings.adminSecrets().isPresent(), credentials.admin()::secrets);
+    Consumer<Message> receive = node::receive;
+    // The store sends through the transport, and answers the requests that the transport receives.
+    var answering = new CompletableFuture<Store>();
+    transport =
+        new PeerTransport(
+            addresses,
+            node.self(),
+            CopiedMemberGuard.of(node),
+            peerSecret.authenticator(),
+            options.core().electionTimeoutNanos(),
+            credentials.tls(),
+            account,
+            node::clusterId,
+            answering::join,
+            faults.map(injected -> injected.receiving(receive)).orElse(receive),
+            node::peerUnreachable);
+    Consumer<List<Message>> network = transport::send;
+    send =
+        faults.map(injected -> injected.sending(network)).orElse(network);
+    calls = new NodeHttpClient(credentials.tls());
+    reports = new PeerAdminClient(addresses, calls, credentials.admin());
+    levels =
+        new FeatureLevelUpgrader(
+            node, state, options.state(), reports, options.stateComparisonInterval());
+    store =
+        new Store(
+            node,
+            transport.leader(),
+            new StoredLeases(state),
+            new QueryExecutor(state, account),
+            Scheduler.SYSTEM,
+            account);
+    answering.complete(store);
+    standby =
+        new StandbyLink(
+            new MemberClusterAccess(node, state, store, levels::areSupported, options.stateBytes()),
+            standbyFiles);
+  }
+
+  /** Recovers the member from its data directory, and lets it run. */
+  void start(NodeSettings settings, MemberListener feed, FatalErrorHandler fatal)
+      throws IOException {
+    registerMetrics();
+    if (faults.isPresent()) {
+      log.warn(
+          "FAULT INJECTION IS ON: anyone who can reach the admin port can isolate, slow down or"
+              + " stop {}; do not set RAFT_FAULT_INJECTION where the data matters",
+          node.self().name());
+    }
+    var listeners = new ArrayList<MemberListener>(List.of(feed, archive));
+    if (!settings.traceFile.isEmpty()) {
+      listeners.add(new TraceFile(Path.of(settings.traceFile)));
+    }
+    node.start(
+        new MemberDependencies(
+            new ThreadLanes(fatal),
+            ThreadLocalRandom.current(),
+            state,
+            send,
+            new Telemetry(metrics, violations, List.copyOf(listeners)),
+            fatal,
+            standby.admission()));
+    store.start();
+  }
+
+  private void registerMetrics() {
+    MemoryMetrics.register(metrics.registry(), account);
+    StandbyMetrics.register(metrics.registry(), standby::status);
+    metrics.watchPeerSecret(peerSecret::isInEffect);
+    metrics.watch(transport.counters());
+    metrics.watch(violations);
+    metrics.watchArchive(archive::archivedUntilSeconds);
+    faults.ifPresent(metrics::watch);
+  }
+
+  ReadableState state() {
+    return state;
+  }
+
+  /** Stops the member, which fails the requests that still wait for it. */
+  void stop() throws IOException {
+    node.stop();
+  }
+
+  @Override
+  public void close() throws IOException {
+    store.close();
+    calls.close();
+    transport.close();
+    faults.ifPresent(MemberFaultInjector::close);
+    node.close();
+    state.close();
+  }
+}

@@ -1,0 +1,67 @@
+package sys.storage.raft.node.process;
+
+import java.io.IOException;
+import sys.storage.raft.node.admin.AdminOperations;
+import sys.storage.raft.node.admin.ClusterAlarms;
+import sys.storage.raft.node.admin.MemberStatusBuilder;
+import sys.storage.raft.node.adminapi.AdminPort;
+import sys.storage.raft.node.adminapi.BackupRoutes;
+import sys.storage.raft.node.adminapi.ClusterRoleRoutes;
+import sys.storage.raft.node.adminapi.FaultRoutes;
+import sys.storage.raft.node.adminapi.LogRoutes;
+import sys.storage.raft.node.jetty.HttpPort;
+import sys.storage.raft.node.settings.NodeSettings;
+import sys.storage.raft.node.transport.PeerSecretRequirement;
+
+/** The ports for the other members and for administrators. */
+record InternalPorts(HttpPort peer, AdminPort admin, PeerSecretRequirement peerSecret)
+    implements AutoCloseable {
+
+  static InternalPorts open(
+      NodeSettings settings,
+      Credentials credentials,
+      Engine engine,
+      ClusterAlarms alarms,
+      MemberStatusBuilder view)
+      throws IOException {
+    var administration =
+        new AdminOperations(
+            engine.node,
+            engine.options.safetyMode(),
+            member -> engine.addresses.admin(member).toString(),
+            engine.transport::reaches,
+            view);
+    HttpPort peer = engine.transport.listen(settings.bindAddress, settings.peerPort);
+    engine.peerSecret.start(engine.node, engine.transport);
+    var admin =
+        new AdminPort(
+            engine.node,
+            credentials.admin(),
+            administration,
+            alarms,
+            new BackupRoutes(engine.node, engine.store),
+            new LogRoutes(engine.node, engine.store, engine.archive),
+            new ClusterRoleRoutes(administration, engine.standby, engine.standbyFiles),
+            new FaultRoutes(
+                engine.faults.map(
+                    injected ->
+                        new FaultRoutes.Injection(
+                            injected,
+                            engine.node.self(),
+                            engine.send,
+                            () -> engine.directory.disk().syncDirectory(engine.directory.root())))),
+            engine.addresses.own(),
+            engine.account,
+            credentials.tls(),
+            settings.bindAddress,
+            settings.adminPort);
+    return new InternalPorts(peer, admin, engine.peerSecret);
+  }
+
+  @Override
+  public void close() {
+    peerSecret.close();
+    admin.close();
+    peer.close();
+  }
+}
