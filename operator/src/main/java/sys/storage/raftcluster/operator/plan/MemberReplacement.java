@@ -215,12 +215,13 @@ final class MemberReplacement {
    * learner skips the checks that protect the majority, because it does not vote.
    */
   private static Optional<Action> objection(Situation situation, MemberId member) {
-    Optional<Action> retained = retained(situation, member);
-    if (retained.isPresent() || !situation.configuration().isVoter(member)) {
-      return retained;
+    if (!situation.configuration().isVoter(member)) {
+      return retained(situation, member);
     }
     return anotherIsReplaced(situation, member)
         .or(() -> neededForMajority(situation, member))
+        // Deleting a claim cannot be undone, so that advice follows the checks of the majority.
+        .or(() -> retained(situation, member))
         .or(() -> ChangePreconditions.tooEarly(situation))
         .or(() -> handOver(situation, member));
   }

@@ -230,6 +230,11 @@ class ReplacementTest {
   }
 
   @Test
+  void theUserIsNotToldToDeleteAClaimThatTheMajorityNeeds() {
+    holds(new Scene().replaces(DISK_2).retainsStorage().notHeard(member(1)), HoldReason.REPLACEMENT_REFUSED, "majority");
+  }
+
+  @Test
   void aRetainedClaimOfALearnerIsLeftToPeople() {
     var scene =
         new Scene().running(3).wanted(4).statefulSetOf(4).learner(member(3)).lags(member(3));
