@@ -1,5 +1,6 @@
 package sys.storage.raft.node.watch;
 
+import sys.storage.raft.node.state.command.EtcdErrorText;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -163,7 +164,7 @@ public final class WatchMultiplexer implements AutoCloseable {
       watcher =
           new Watcher(id, request, request.getStartRevision() == 0 ? newest + 1 : start, oldest);
     } catch (EtcdFailure refused) {
-      refuse(refused.reason().text());
+      refuse(EtcdErrorText.of(refused.reason().text()).message());
       return;
     }
     KeyRange range = watcher.range();
@@ -177,7 +178,7 @@ public final class WatchMultiplexer implements AutoCloseable {
         // A client resumes its watches after a failed stream, but gives up a refused watch.
         throw full;
       }
-      refuse("etcdserver: too many requests: " + full.getMessage());
+      refuse("etcdserver: too many requests");
       return;
     }
 

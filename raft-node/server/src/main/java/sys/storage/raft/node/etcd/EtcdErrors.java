@@ -1,5 +1,6 @@
 package sys.storage.raft.node.etcd;
 
+import sys.storage.raft.node.state.command.EtcdErrorText;
 import com.google.common.base.CaseFormat;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -148,7 +149,7 @@ public final class EtcdErrors {
       case OVERLOADED -> notExecuted(tooManyRequests(notNow.text()).getStatus());
       case FULL ->
           Status.RESOURCE_EXHAUSTED
-              .withDescription("etcdserver: mvcc: database space exceeded")
+              .withDescription("etcdserver: mvcc: database space exceeded: " + notNow.text())
               .asRuntimeException();
       case STANDBY ->
           Status.UNAVAILABLE.withDescription(STANDBY + notNow.text()).asRuntimeException();
@@ -162,9 +163,10 @@ public final class EtcdErrors {
           case COMPACTED, FUTURE_REVISION, LEASE_TOO_LONG -> Status.OUT_OF_RANGE;
           case LEASE_NOT_FOUND -> Status.NOT_FOUND;
           case LEASE_EXISTS -> Status.FAILED_PRECONDITION;
-          case TOO_MUCH_AT_ONCE, RESPONSE_TOO_LARGE, TOO_MANY_ACCOUNTS, TOO_MANY_LOGINS ->
+          case RESPONSE_TOO_LARGE, TOO_MANY_ACCOUNTS, TOO_MANY_LOGINS ->
               Status.RESOURCE_EXHAUSTED;
           case MALFORMED,
+ TOO_MUCH_AT_ONCE,
               KEY_NOT_FOUND,
               EMPTY_KEY,
               KEY_TOO_LONG,
@@ -204,7 +206,7 @@ public final class EtcdErrors {
     return "rpc error: code = %s desc = %s"
         .formatted(
             CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, status.getCode().name()),
-            status.getDescription());
+            EtcdErrorText.of(refused.reason().text()).message());
   }
 
   private static Throwable unwrapped(Throwable failure) {

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.etcd;
 
+import sys.storage.raft.node.rpc.ErrorTexts;
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
 import java.util.Optional;
@@ -48,14 +49,16 @@ final class RangeDeleter {
     // Only the member that the client called splits the range, because it can send each part to the
     // current leader. A leader that received a forwarded request must not forward it again, so it
     // could not continue if it lost its leadership between two parts.
-    boolean mayDivide = !CallHeadersInterceptor.isForwarded() && !request.getPrevKv();
+    boolean forwarded = CallHeadersInterceptor.isForwarded();
     return command
         .apply(request)
         .exceptionallyCompose(
-            failure ->
-                mayDivide && EtcdErrors.isFor(failure, Reason.TOO_MUCH_AT_ONCE)
-                    ? CompletableFuture.supplyAsync(() -> inParts(request), threads)
-                    : CompletableFuture.failedFuture(failure));
+            failure -> {
+ if (request.getPrevKv() || !EtcdErrors.isFor(failure, Reason.TOO_MUCH_AT_ONCE)) {
+ return CompletableFuture.failedFuture(failure);
+ }
+ return forwarded ? CompletableFuture.failedFuture(ErrorTexts.forEarlierRelease(EtcdErrors.of(failure).getStatus())) : CompletableFuture.supplyAsync(() -> inParts(request), threads);
+ });
   }
 
   private EncodedResponse inParts(DeleteRangeRequest request) {

@@ -1,8 +1,10 @@
 package sys.storage.raft.node.gateway;
 
+import io.grpc.Metadata;
+import sys.storage.raft.node.state.command.EtcdErrorText;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.grpc.Status;
-import sys.storage.raft.node.rpc.TooManyRequests;
+import sys.storage.raft.node.rpc.ErrorTexts;
 
 /** Writes errors as JSON in etcd's format. */
 final class JsonErrors {
@@ -11,11 +13,12 @@ final class JsonErrors {
 
   /** Returns the error of a failed call. */
   static String single(Status status) {
+    EtcdErrorText error = ErrorTexts.of(status, new Metadata());
     return "{\"code\":%d,\"message\":%s%s}"
         .formatted(
             status.getCode().value(),
-            quoted(TooManyRequests.withoutReason(status).orElse("")),
-            TooManyRequests.reasonOf(status).map(text -> ",\"reason\":" + quoted(text)).orElse(""));
+            quoted(error.message()),
+            error.explanation().map(text -> ",\"reason\":" + quoted(text)).orElse(""));
   }
 
   private static String quoted(String text) {

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.rpc;
 
+import sys.storage.raft.node.state.command.EtcdErrorText;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.grpc.Metadata;
@@ -134,9 +135,11 @@ final class GrpcHeaders {
       trailers.add(HttpHeaderNames.CONTENT_TYPE, CONTENT);
     }
     trailers.addInt(STATUS, status.getCode().value());
-    TooManyRequests.withoutReason(status)
-        .ifPresent(text -> trailers.add(MESSAGE, percentEncoded(text)));
-    TooManyRequests.reasonOf(status).ifPresent(text -> trailers.add(REASON, percentEncoded(text)));
+    EtcdErrorText error = ErrorTexts.of(status, more);
+    if (!error.message().isEmpty()) {
+      trailers.add(MESSAGE, percentEncoded(error.message()));
+    }
+    error.explanation().ifPresent(text -> trailers.add(REASON, percentEncoded(text)));
     if (status.getCode() == Status.Code.UNIMPLEMENTED) {
       // An unknown compression has this code, and its client needs to know an alternative.
       trailers.add(ACCEPTED, HttpHeaderValues.GZIP);

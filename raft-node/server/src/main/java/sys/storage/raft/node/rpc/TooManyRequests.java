@@ -5,17 +5,12 @@ import java.util.Optional;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
 
 /**
- * The refusal of a request by one of the member's limits. Inside a member, the status includes the
- * reason. A client gets the reason separately, because etcd's libraries compare the whole message.
- *
- * <p>The limit is named in the gRPC trailer {@code raft-reason}, or in the JSON field {@code
- * reason}. A refused stream of watches or renewals gets {@code UNAVAILABLE}, so that its client
+ * The refusal of a request by one of the member's limits. A refused stream of watches or renewals gets {@code UNAVAILABLE}, so that its client
  * opens it again. If a stream has watches already, only the additional watch is cancelled.
  */
 public final class TooManyRequests {
 
-  private static final String MESSAGE = "etcdserver: too many requests";
-  private static final String PREFIX = MESSAGE + ": ";
+  private static final String PREFIX = "etcdserver: too many requests: ";
 
   private TooManyRequests() {}
 
@@ -33,10 +28,5 @@ public final class TooManyRequests {
     return text != null && text.startsWith(PREFIX)
         ? Optional.of(text.substring(PREFIX.length()))
         : Optional.empty();
-  }
-
-  /** Returns the message of any status as a client gets it. */
-  public static Optional<String> withoutReason(Status status) {
-    return Optional.ofNullable(reasonOf(status).isPresent() ? MESSAGE : status.getDescription());
   }
 }

@@ -1,5 +1,7 @@
 package sys.storage.raft.node.testing;
 
+import java.util.Optional;
+import io.grpc.Metadata;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.grpc.ManagedChannel;
@@ -55,6 +57,12 @@ public final class EtcdClient implements AutoCloseable {
 
   public ManagedChannel channel() {
     return channel;
+  }
+
+  /** Returns the explanation that a member has sent beside an error. */
+  public static String reasonOf(Throwable error) {
+    var key = Metadata.Key.of("raft-reason", Metadata.ASCII_STRING_MARSHALLER);
+    return Optional.ofNullable(Status.trailersFromThrowable(error)).map(it -> it.get(key)).orElse("");
   }
 
   public static ByteString bytes(String text) {

@@ -17,7 +17,7 @@ public final class EtcdFailure extends Exception {
   }
 
   /**
-   * The reason for a refusal, with the exact text that etcd's client libraries match on. The
+   * The reason for a refusal, with a text that {@link EtcdErrorText} prepares for clients. The
    * numbers are part of the log format.
    */
   public enum Reason {
