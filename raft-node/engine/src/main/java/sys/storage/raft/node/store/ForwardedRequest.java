@@ -36,6 +36,14 @@ public record ForwardedRequest(long id, Kind kind, byte[] payload) {
       this.code = (byte) code;
     }
 
+    /** Whether it does no harm if the leader receives the request twice. */
+    public boolean isRepeatable() {
+      return switch (this) {
+        case EXECUTE -> false;
+        case POSITION, POSITION_BY_LEASE, ACTIVITY, RENEW, REQUEST_ID, QUERY -> true;
+      };
+    }
+
     public byte code() {
       return code;
     }

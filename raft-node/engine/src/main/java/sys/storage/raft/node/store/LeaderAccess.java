@@ -34,7 +34,8 @@ public interface LeaderAccess {
     int highestLevel();
 
     /**
-     * Sends a request once. The other member passes the request to {@link Store#answer}.
+     * Sends a request, and never repeats a command. The other member passes the request to {@link
+     * Store#answer}.
      *
      * @param sender runs the write to the connection; all requests queued by then share a frame
      * @return the response, which has the status {@link ForwardedResponse.Status#UNKNOWN} if the

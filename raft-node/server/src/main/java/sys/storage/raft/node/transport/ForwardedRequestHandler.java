@@ -2,7 +2,6 @@ package sys.storage.raft.node.transport;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,12 +28,6 @@ final class ForwardedRequestHandler {
 
   private static final Logger log = LoggerFactory.getLogger(ForwardedRequestHandler.class);
 
-  /**
-   * The idle timeout of a connection. It is long, because a member without clients forwards
-   * nothing. It exists so that a connection that broke unnoticed is eventually closed.
-   */
-  private static final Duration IDLE = Duration.ofMinutes(15);
-
   private final Supplier<Store> store;
   private final MemoryAccount account;
 
@@ -49,7 +42,6 @@ final class ForwardedRequestHandler {
     private final Outbox outbox;
 
     private Connection(Session session) {
-      session.setIdleTimeout(IDLE);
       this.outbox = new Outbox(new SessionWire(session), account, session::disconnect);
     }
 

@@ -2,7 +2,10 @@ package sys.storage.raft.node.transport;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -19,33 +22,103 @@ import sys.storage.raft.node.store.ForwardedResponse;
 import sys.storage.raft.node.store.LeaderAccess;
 import sys.storage.raft.node.store.Store;
 
-/** A connection to a current or former leader, with the requests that are pending on it. */
+/**
+ * A connection to a current or former leader, with the requests that are pending on it.
+ *
+ * <p>Silence can mean a dead path or a paused leader, and closing the connection makes the outcome
+ * of every pending write unknown. A silent connection therefore first asks for a successor. If the
+ * leader accepts that one, the path was at fault, and the successor takes over.
+ */
 public final class ForwardingConnection extends PongListener implements LeaderAccess.Link {
 
   private static final Logger log = LoggerFactory.getLogger(ForwardingConnection.class);
   private static final String LOST = "the connection to the leader broke before it answered";
 
+  private static final Duration SUSPECT_AFTER = Duration.ofSeconds(1);
+  private static final Duration SILENCE_WITH_SUCCESSOR = Duration.ofSeconds(3);
+  private static final Duration SILENCE_WITHOUT_SUCCESSOR =
+      Duration.ofMillis(2 * Store.TIMEOUT_MILLIS);
+
   private final MemberId leader;
+  private final Runnable whileSuspect;
   private final AtomicLong nextId = new AtomicLong();
-  private final Map<Long, CompletableFuture<ForwardedResponse>> asked = new ConcurrentHashMap<>();
+  private final Map<Long, Pending> asked = new ConcurrentHashMap<>();
   private final CompletableFuture<PeerConnector.Connection> connection = new CompletableFuture<>();
   private final ForwardedResponseReader reader = new ForwardedResponseReader();
   private final Outbox outbox;
 
   private volatile boolean closed;
+  private volatile boolean suspect;
+  private volatile Optional<ForwardingConnection> successor = Optional.empty();
 
-  ForwardingConnection(MemberId leader, MemoryAccount account) {
+  /**
+   * @param repeatable the request, if a successor may send it again
+   */
+  private record Pending(
+      CompletableFuture<ForwardedResponse> answer, Optional<ForwardedRequest> repeatable) {}
+
+  /**
+   * @param whileSuspect runs repeatedly while the connection needs a successor; must not block
+   */
+  ForwardingConnection(MemberId leader, MemoryAccount account, Runnable whileSuspect) {
     this.outbox = new Outbox(this::write, account, this::close);
     this.leader = leader;
+    this.whileSuspect = whileSuspect;
+  }
+
+  @Override
+  Duration silenceLimit() {
+    return successor.isPresent() ? SILENCE_WITH_SUCCESSOR : SILENCE_WITHOUT_SUCCESSOR;
+  }
+
+  @Override
+  void onLook(Duration silence) {
+    suspect = silence.compareTo(SUSPECT_AFTER) >= 0;
+    if (successor.isPresent() && asked.isEmpty()) {
+      close();
+    } else if (successor.isEmpty() && suspect) {
+      whileSuspect.run();
+    }
+  }
+
+  @Override
+  void onDead(String reason) {
+    logBreak(reason);
+    close();
+  }
+
+  boolean isHealthy() {
+    return isOpen() && !suspect;
   }
 
   /**
-   * The limit is longer than for Raft's messages. A ping can wait behind megabytes of commands, and
-   * closing this connection makes the outcome of every pending write unknown.
+   * Repeats the pending reads and renewals on another connection, which also gets all later
+   * requests. Pending writes stay, because the leader may have received them.
    */
-  @Override
-  Duration silenceLimit() {
-    return Duration.ofMillis(2 * Store.TIMEOUT_MILLIS);
+  void handOverTo(ForwardingConnection next) {
+    if (isOpen()) {
+      log.info("the connection to {} is silent, so requests use a new one", leader.name());
+    }
+    // These go ahead of new writes, which may block a path that drops large packets again.
+    repeatOn(next);
+    successor = Optional.of(next);
+    repeatOn(next);
+  }
+
+  private void repeatOn(ForwardingConnection next) {
+    List<ForwardedRequest> requests =
+        asked.values().stream()
+            .flatMap(pending -> pending.repeatable().stream())
+            .sorted(Comparator.comparing(request -> request.kind() == ForwardedRequest.Kind.QUERY))
+            .toList();
+    for (ForwardedRequest request : requests) {
+      Pending pending = asked.remove(request.id());
+      if (pending != null) {
+        // A query or its reply may be what blocks the path, so it goes last, and only once more.
+        boolean again = request.kind() != ForwardedRequest.Kind.QUERY;
+        next.send(request.kind(), request.payload(), again, pending.answer(), Runnable::run);
+      }
+    }
   }
 
   @Override
@@ -65,11 +138,29 @@ public final class ForwardingConnection extends PongListener implements LeaderAc
   @Override
   public CompletableFuture<ForwardedResponse> ask(
       ForwardedRequest.Kind kind, byte[] payload, Executor sender) {
-    long id = nextId.incrementAndGet();
     var answer = new CompletableFuture<ForwardedResponse>();
-    asked.put(id, answer);
+    send(kind, payload, kind.isRepeatable(), answer, sender);
+    return answer;
+  }
+
+  private void send(
+      ForwardedRequest.Kind kind,
+      byte[] payload,
+      boolean repeatable,
+      CompletableFuture<ForwardedResponse> answer,
+      Executor sender) {
+    long id = nextId.incrementAndGet();
+    var request = new ForwardedRequest(id, kind, payload);
+    asked.put(id, new Pending(answer, repeatable ? Optional.of(request) : Optional.empty()));
+    // The request is registered first, so that a concurrent hand-over cannot miss it.
+    if (successor.isPresent()) {
+      if (asked.remove(id) != null) {
+        successor.get().send(kind, payload, repeatable, answer, sender);
+      }
+      return;
+    }
     try {
-      outbox.add(ForwardingCodec.head(new ForwardedRequest(id, kind, payload)), payload);
+      outbox.add(ForwardingCodec.head(request), payload);
     } catch (MemoryExhaustedException noRoom) {
       answered(ForwardedResponse.overloaded(id, noRoom));
     }
@@ -77,7 +168,6 @@ public final class ForwardingConnection extends PongListener implements LeaderAc
     if (closed) {
       lose();
     }
-    return answer;
   }
 
   private void write(ByteBuffer part, boolean last, Callback written) {
@@ -110,7 +200,6 @@ public final class ForwardingConnection extends PongListener implements LeaderAc
    */
   @Override
   public void onWebSocketPartialBinary(ByteBuffer fragment, boolean last, Callback callback) {
-    heard();
     try {
       var answers = reader.read(fragment, last);
       callback.succeed();
@@ -123,9 +212,9 @@ public final class ForwardingConnection extends PongListener implements LeaderAc
   }
 
   private void answered(ForwardedResponse answer) {
-    CompletableFuture<ForwardedResponse> waiting = asked.remove(answer.id());
+    Pending waiting = asked.remove(answer.id());
     if (waiting != null) {
-      waiting.complete(answer);
+      waiting.answer().complete(answer);
     }
   }
 
@@ -138,8 +227,11 @@ public final class ForwardingConnection extends PongListener implements LeaderAc
 
   @Override
   public void onWebSocketError(Throwable cause) {
-    logBreak(cause);
-    close();
+    // After a failed handshake, the connector may still reach the leader at another address.
+    if (connection.isDone()) {
+      logBreak(cause);
+      close();
+    }
   }
 
   /**

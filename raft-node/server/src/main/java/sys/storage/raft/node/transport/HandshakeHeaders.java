@@ -53,5 +53,11 @@ final class HandshakeHeaders {
    */
   static final String MASK_OPTIONAL = "X-Raft-Mask-Optional";
 
+  /**
+   * Present in a request if the caller pings even an idle connection, and in a response if the
+   * listener sends receipts; see {@link SilenceWatch}. Releases up to 0.3.0 do neither.
+   */
+  static final String KEEPS_ALIVE = "X-Raft-Keeps-Alive";
+
   private HandshakeHeaders() {}
 }

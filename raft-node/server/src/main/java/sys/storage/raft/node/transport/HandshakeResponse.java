@@ -18,6 +18,7 @@ final class HandshakeResponse implements JettyUpgradeListener {
   private volatile String proof = "";
   private volatile boolean proofRequired;
   private volatile boolean maskOptional;
+  private volatile boolean sendsReceipts;
 
   @Override
   public void onHandshakeResponse(Request request, Response response) {
@@ -30,6 +31,7 @@ final class HandshakeResponse implements JettyUpgradeListener {
     proof = Objects.requireNonNullElse(response.getHeaders().get(HandshakeHeaders.PROOF), "");
     proofRequired = response.getHeaders().contains(HandshakeHeaders.PROOF_REQUIRED);
     maskOptional = response.getHeaders().contains(HandshakeHeaders.MASK_OPTIONAL);
+    sendsReceipts = response.getHeaders().contains(HandshakeHeaders.KEEPS_ALIVE);
     notFound = response.getStatus() == HttpStatus.NOT_FOUND_404;
   }
 
@@ -55,6 +57,10 @@ final class HandshakeResponse implements JettyUpgradeListener {
 
   boolean isMaskOptional() {
     return maskOptional;
+  }
+
+  boolean sendsReceipts() {
+    return sendsReceipts;
   }
 
   boolean isNotFound() {

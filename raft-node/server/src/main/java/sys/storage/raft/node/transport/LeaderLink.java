@@ -39,7 +39,7 @@ public final class LeaderLink implements LeaderAccess, AutoCloseable {
   private boolean closed;
 
   private static final class Target {
-    private Optional<ForwardingConnection> connection = Optional.empty();
+    private volatile Optional<ForwardingConnection> connection = Optional.empty();
     private Missing missing = Missing.NOT_CONNECTED;
     private boolean opening;
     private long nextAttemptNanos = System.nanoTime();
@@ -65,15 +65,23 @@ public final class LeaderLink implements LeaderAccess, AutoCloseable {
     if (target.connection.isPresent() && target.connection.get().isOpen()) {
       return target.connection.get();
     }
-    if (!closed && !target.opening && System.nanoTime() - target.nextAttemptNanos >= 0) {
-      target.opening = true;
-      Thread.ofVirtual().name("leader-link").start(() -> open(clusterId, leader, target));
-    }
+    startOpening(clusterId, leader, target);
     return target.missing;
   }
 
+  private synchronized void startOpening(UUID clusterId, MemberId leader, Target target) {
+    if (isWanted(target) && !target.opening && System.nanoTime() - target.nextAttemptNanos >= 0) {
+      target.opening = true;
+      Thread.ofVirtual().name("leader-link").start(() -> open(clusterId, leader, target));
+    }
+  }
+
+  private synchronized boolean isWanted(Target target) {
+    return !closed && targets.containsValue(target);
+  }
+
   private void open(UUID clusterId, MemberId leader, Target target) {
-    var fresh = new ForwardingConnection(leader, account);
+    var fresh = new ForwardingConnection(leader, account, () -> startOpening(clusterId, leader, target));
     Missing missing = Missing.NOT_CONNECTED;
     try {
       fresh.opened(connector.connect(clusterId, leader, HttpRoute.ASK.path(), fresh));
@@ -84,10 +92,15 @@ public final class LeaderLink implements LeaderAccess, AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    Optional<ForwardingConnection> former = target.connection;
+    boolean takesOver = fresh.isOpen() && former.filter(ForwardingConnection::isHealthy).isEmpty();
+    if (takesOver) {
+      former.ifPresent(it -> it.handOverTo(fresh));
+    }
     synchronized (this) {
       target.opening = false;
       target.missing = missing;
-      if (fresh.isOpen() && !closed && targets.containsValue(target)) {
+      if (takesOver && isWanted(target)) {
         target.connection = Optional.of(fresh);
         return;
       }

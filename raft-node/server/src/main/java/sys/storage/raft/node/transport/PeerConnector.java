@@ -16,6 +16,7 @@ import org.eclipse.jetty.websocket.client.ClientUpgradeRequest;
 import org.eclipse.jetty.websocket.client.WebSocketClient;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.http.HttpRoute;
+import sys.storage.raft.node.jetty.FragmentWriter;
 import sys.storage.raft.node.jetty.InlineClientConnector;
 import sys.storage.raft.node.jetty.SessionWire;
 import sys.storage.raft.node.tls.HttpClients;
@@ -34,9 +35,6 @@ final class PeerConnector implements AutoCloseable {
    * at once and compete for CPU.
    */
   private static final Duration TIMEOUT_OF_TLS = Duration.ofSeconds(3);
-
-  private static final long PING_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-  static final long WRITE_TIMEOUT_MILLIS = 5_000;
 
   private final PeerAddresses addresses;
   private final InboundPeerAddressCache seen;
@@ -181,6 +179,7 @@ final class PeerConnector implements AutoCloseable {
     request.setHeader(HandshakeHeaders.TO, peer.toString());
     request.setHeader(HandshakeHeaders.PLACE, locationCheck.name());
     request.setHeader(HandshakeHeaders.PROCESS, process);
+    request.setHeader(HandshakeHeaders.KEEPS_ALIVE, "true");
     request.setHeader(HandshakeHeaders.PROMISED, Long.toString(promisedNanos));
     var handshake =
         new PeerAuthenticator.Handshake(
@@ -207,6 +206,7 @@ final class PeerConnector implements AutoCloseable {
         session.disconnect();
         throw new IOException(PeerAuthenticator.REFUSAL);
       }
+      connection.watch.start();
       return connection;
     } catch (ExecutionException e) {
       if (answer.isNotFound()) {
@@ -248,7 +248,8 @@ final class PeerConnector implements AutoCloseable {
     private final PongListener pongs;
     private final int highestLevel;
     private final PeerProof proof;
-    private long lastPingNanos = System.nanoTime();
+    private final SilenceWatch watch;
+    private final boolean getsReceipts;
 
     private Connection(
         URI address,
@@ -263,6 +264,8 @@ final class PeerConnector implements AutoCloseable {
       this.wire =
           answer.isMaskOptional() ? SessionWire.withoutMasks(session) : new SessionWire(session);
       this.pongs = pongs;
+      this.watch = new SilenceWatch(session, pongs);
+      this.getsReceipts = answer.sendsReceipts();
     }
 
     /** Tells the callback when the frame is written: its buffer may then be used again. */
@@ -280,31 +283,31 @@ final class PeerConnector implements AutoCloseable {
         written.fail(new IOException(PeerAuthenticator.REFUSAL));
         return;
       }
-      long now = System.nanoTime();
-      if (now - lastPingNanos > PING_INTERVAL_NANOS) {
-        long silenceNanos = pongs.pinged(now);
-        if (silenceNanos > pongs.silenceLimit().toNanos()) {
-          written.fail(new IOException("no pong for %d ms".formatted(silenceNanos / 1_000_000)));
-          return;
-        }
-        lastPingNanos = now;
-        session.sendPing(ByteBuffer.allocate(0), Callback.NOOP);
+      if (!getsReceipts && (!last || part.remaining() >= FragmentWriter.FRAGMENT_BYTES)) {
+        watch.expectNoReceipts();
       }
       wire.write(part, last, written);
     }
 
-    /** Blocks until the frame is written. */
+    /** Blocks until the frame is written, or the connection is dead. */
     void send(ByteBuffer frame) throws IOException, InterruptedException {
       var written = new Callback.Completable();
       send(frame, written);
       try {
-        written.get(WRITE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+        written.get();
       } catch (ExecutionException e) {
         Throwable cause = e.getCause() == null ? e : e.getCause();
-        throw new IOException(String.valueOf(cause.getMessage()), cause);
-      } catch (TimeoutException e) {
-        throw new IOException("a write took longer than %d ms".formatted(WRITE_TIMEOUT_MILLIS), e);
+        throw new IOException(watch.verdict().orElse(String.valueOf(cause.getMessage())), cause);
       }
+    }
+
+    /** Whether bytes that had been written by that time may still be on their way. */
+    boolean isDelivering(long writtenNanos) {
+      return isOpen() && !pongs.hasArrived(writtenNanos);
+    }
+
+    String whyClosed() {
+      return watch.verdict().orElse("the peer closed the connection");
     }
 
     /** Returns the address, whose scheme shows whether the connection uses TLS. */

@@ -2,6 +2,7 @@ package sys.storage.raft.node.transport;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.message.Message;
+import sys.storage.raft.node.http.HttpRoute;
 
 /**
  * A connection to a peer, opened on demand. The sending thread writes small messages directly if no
@@ -49,6 +51,7 @@ final class PeerLink implements AutoCloseable {
   private final MemberId self;
   private final MemberId peer;
   private final PeerConnector connector;
+  private final Duration silenceLimit;
   private final TransportCounters counters;
   private final LongAdder droppedMessages;
   private final Consumer<MemberId> unreachable;
@@ -83,12 +86,14 @@ final class PeerLink implements AutoCloseable {
       MemberId self,
       MemberId peer,
       PeerConnector connector,
+      Duration silenceLimit,
       TransportCounters counters,
       Consumer<MemberId> unreachable,
       Consumer<PeerLink> ended) {
     this.self = self;
     this.peer = peer;
     this.connector = connector;
+    this.silenceLimit = silenceLimit;
     this.counters = counters;
     this.droppedMessages = counters.droppedFor(peer.name());
     this.unreachable = unreachable;
@@ -188,7 +193,7 @@ final class PeerLink implements AutoCloseable {
       while (!closed.get()) {
         Message first = queue.poll(IDLE_MILLIS, TimeUnit.MILLISECONDS);
         if (first == null) {
-          if (System.nanoTime() - lastSentNanos > IDLE_MILLIS * 1_000_000) {
+          if (isIdle()) {
             break;
           }
           continue;
@@ -211,11 +216,15 @@ final class PeerLink implements AutoCloseable {
     }
   }
 
+  /** Closing the connection would lose the bytes that a slow path has not delivered yet. */
+  private boolean isIdle() {
+    return System.nanoTime() - lastSentNanos > IDLE_MILLIS * 1_000_000
+        && turn.availablePermits() > 0
+        && connection.filter(open -> open.isDelivering(lastSentNanos)).isEmpty();
+  }
+
   private void takeTurnAndDeliver(Message first) throws IOException, InterruptedException {
-    if (!turn.tryAcquire(PeerConnector.WRITE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
-      connection.ifPresent(PeerConnector.Connection::close); // Fails the write in progress.
-      turn.acquire();
-    }
+    turn.acquire();
     inHand = 1;
     try {
       deliver(first);
@@ -227,10 +236,13 @@ final class PeerLink implements AutoCloseable {
 
   private void deliver(Message first) throws IOException, InterruptedException {
     if (connection.isPresent() && !connection.get().isOpen()) {
-      throw new IOException("the peer closed the connection");
+      throw new IOException(connection.get().whyClosed());
     }
     if (connection.isEmpty()) {
-      connection = Optional.of(connector.connect(first.envelope().clusterId(), peer));
+      var pongs = new PongListener(silenceLimit, () -> unreachable.accept(peer));
+      connection =
+          Optional.of(
+              connector.connect(first.envelope().clusterId(), peer, HttpRoute.PEER.path(), pongs));
       log.info("connected to {} at {}", peer.name(), connection.get().address());
       reportedUnreachable = false;
     }

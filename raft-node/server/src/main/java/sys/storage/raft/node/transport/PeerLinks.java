@@ -1,5 +1,6 @@
 package sys.storage.raft.node.transport;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,9 @@ final class PeerLinks implements AutoCloseable {
   /** Larger entries take the second link. */
   private static final long LARGE_BYTES = 64 << 10;
 
+  /** The second link may be silent for longer, because megabytes can be lost with it. */
+  private static final Duration SILENCE_OF_ENTRIES = Duration.ofSeconds(4);
+
   private final MemberId self;
   private final PeerConnector connector;
   private final TransportCounters counters;
@@ -46,7 +50,7 @@ final class PeerLinks implements AutoCloseable {
   /** Never blocks. */
   void send(MemberId peer, List<Message> messages) {
     if (!linksOfEntries.containsKey(peer) && messages.stream().noneMatch(PeerLinks::isLarge)) {
-      link(links, peer).send(messages);
+      link(links, peer, PongListener.SILENCE_LIMIT).send(messages);
       return;
     }
     List<Message> entries = new ArrayList<>();
@@ -55,10 +59,10 @@ final class PeerLinks implements AutoCloseable {
       (bringsEntries(message) ? entries : others).add(message);
     }
     if (!others.isEmpty()) {
-      link(links, peer).send(others);
+      link(links, peer, PongListener.SILENCE_LIMIT).send(others);
     }
     if (!entries.isEmpty()) {
-      link(linksOfEntries, peer).send(entries);
+      link(linksOfEntries, peer, SILENCE_OF_ENTRIES).send(entries);
     }
   }
 
@@ -70,7 +74,7 @@ final class PeerLinks implements AutoCloseable {
     return PeerLink.isLarge(message, LARGE_BYTES);
   }
 
-  private PeerLink link(ConcurrentHashMap<MemberId, PeerLink> all, MemberId peer) {
+  private PeerLink link(ConcurrentHashMap<MemberId, PeerLink> all, MemberId peer, Duration silence) {
     PeerLink link = all.get(peer);
     return link != null
         ? link
@@ -82,6 +86,7 @@ final class PeerLinks implements AutoCloseable {
                       self,
                       to,
                       connector,
+                      silence,
                       counters,
                       unreachable,
                       ended -> all.remove(ended.peer(), ended));

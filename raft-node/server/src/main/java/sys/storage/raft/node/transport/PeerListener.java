@@ -44,6 +44,9 @@ final class PeerListener {
   /** The idle timeout. It exceeds any pause between the heartbeats and pings of a live peer. */
   private static final Duration IDLE = Duration.ofSeconds(60);
 
+  /** A member of an earlier release may send nothing to its leader while it has no clients. */
+  private static final Duration IDLE_WITHOUT_PINGS = Duration.ofMinutes(15);
+
   private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /** Attribute of a connection: the {@link DuplicateMemberDetector.Caller} at its other end. */
@@ -54,6 +57,9 @@ final class PeerListener {
 
   /** Attribute of a connection: whether its caller has proved the admin secret. */
   private static final String PROVEN = "proven";
+
+  /** Attribute of a connection: whether its caller pings it while it is idle. */
+  private static final String PINGS = "pings";
 
   private final MemberId self;
   private final CopiedMemberGuard locationCheck;
@@ -129,7 +135,13 @@ final class PeerListener {
   }
 
   private void answerAsks(WsConfig ws) {
-    ws.onConnect(asking -> asking.attribute(FORWARDING, forwarded.accept(asking.session)));
+    ws.onConnect(
+        asking -> {
+          if (!Objects.requireNonNull(asking.<Boolean>attribute(PINGS))) {
+            asking.session.setIdleTimeout(IDLE_WITHOUT_PINGS);
+          }
+          asking.attribute(FORWARDING, forwarded.accept(asking.session));
+        });
     ws.onClose(
         asking ->
             Optional.ofNullable(asking.<ForwardedRequestHandler.Connection>attribute(FORWARDING))
@@ -241,6 +253,8 @@ final class PeerListener {
     seen.saw(from, address);
     OptionalMaskConnection.useFor(ctx.req());
     ctx.header(HandshakeHeaders.MASK_OPTIONAL, "true");
+    ctx.header(HandshakeHeaders.KEEPS_ALIVE, "true");
+    ctx.attribute(PINGS, ctx.header(HandshakeHeaders.KEEPS_ALIVE) != null);
   }
 
   /**

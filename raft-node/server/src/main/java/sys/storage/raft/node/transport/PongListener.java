@@ -7,47 +7,59 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks whether a peer answers the pings on a connection. The class is public because Jetty
- * requires that of listeners.
- *
- * <p>It measures the time since the oldest unanswered ping rather than since the last pong, because
- * no pings are sent while a connection is idle.
+ * Receives the pongs of a connection, and the findings of its {@link SilenceWatch}. The class is
+ * public because Jetty requires that of listeners.
  */
 public class PongListener implements Session.Listener.AutoDemanding {
 
+  /** A follower that loses its connections is back before a renewed lease of 5 s expires. */
+  static final Duration SILENCE_LIMIT = Duration.ofSeconds(2);
+
   private static final Logger log = LoggerFactory.getLogger(PongListener.class);
 
-  private volatile boolean answered = true;
+  private final Duration silenceLimit;
+  private final Runnable whenDead;
 
-  /** When the oldest unanswered ping was sent. Only the sending thread uses this field. */
-  private long waitingSinceNanos;
+  /** When the latest answered ping was sent. */
+  private volatile long confirmedNanos = System.nanoTime();
 
-  /**
-   * Records that a ping is being sent. Only one thread may call this at a time.
-   *
-   * @return how long an earlier ping has been waiting for its pong, or 0 if none is
-   */
-  long pinged(long nowNanos) {
-    if (answered) {
-      answered = false;
-      waitingSinceNanos = nowNanos;
-    }
-    return nowNanos - waitingSinceNanos;
+  PongListener() {
+    this(SILENCE_LIMIT, () -> {});
   }
 
-  /** A peer that has been silent for this long after a ping is considered dead. */
-  Duration silenceLimit() {
-    return Duration.ofSeconds(3);
+  PongListener(Duration silenceLimit, Runnable whenDead) {
+    this.silenceLimit = silenceLimit;
+    this.whenDead = whenDead;
+  }
+
+  /** Returns the payload of a ping, which the peer echoes. */
+  static ByteBuffer ping(long nowNanos) {
+    return ByteBuffer.allocate(Long.BYTES).putLong(0, nowNanos);
   }
 
   @Override
   public void onWebSocketPong(ByteBuffer payload) {
-    heard();
+    if (payload.remaining() == Long.BYTES) {
+      confirmedNanos = payload.getLong(payload.position());
+    }
   }
 
-  /** Records that the peer is alive. */
-  final void heard() {
-    answered = true;
+  /** Whether the peer has read everything that had been written to the socket by that time. */
+  final boolean hasArrived(long writtenNanos) {
+    return confirmedNanos - writtenNanos > 0;
+  }
+
+  /** A connection that has been silent for this long is dead. */
+  Duration silenceLimit() {
+    return silenceLimit;
+  }
+
+  /** Called after each ping of a connection that is not dead yet. */
+  void onLook(Duration silence) {}
+
+  /** Called after the connection has been closed for its silence. */
+  void onDead(String reason) {
+    whenDead.run();
   }
 
   @Override

@@ -31,7 +31,9 @@ public final class PeerProxy implements AutoCloseable {
 
   private final List<ServerSocket> listeners = new ArrayList<>();
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+  private final Set<Flow> oversized = ConcurrentHashMap.newKeySet();
   private final int level;
+  private volatile int largestPacketBytes = Integer.MAX_VALUE;
   private Predicate<Flow> held = _ -> false;
   private volatile Function<Flow, Optional<SlowPath>> paths = _ -> Optional.empty();
 
@@ -110,6 +112,18 @@ public final class PeerProxy implements AutoCloseable {
         };
   }
 
+  /** Holds back all bytes of a member's present connections, as a restarted firewall does. */
+  public void forgetConnectionsOf(TestNode member) {
+    Set<Connection> present = Set.copyOf(connections);
+    hold(flow -> present.contains(flow.connection()) && flow.connection().involves(member));
+  }
+
+  /** Blocks each link from its first large packet on, as a path with a wrong MTU does. */
+  public void dropPacketsOfLinksAbove(int bytes) {
+    hold(oversized::contains);
+    largestPacketBytes = bytes;
+  }
+
   /** Delivers all bytes that were held back, and all later ones. */
   public void heal() {
     hold(_ -> false);
@@ -156,6 +170,9 @@ public final class PeerProxy implements AutoCloseable {
     try (var arrivals = Executors.newSingleThreadExecutor(Thread.ofVirtual().factory())) {
       while (true) {
         int count = from.getInputStream().read(buffer);
+        if (count > largestPacketBytes && flow.connection().isLink()) {
+          oversized.add(flow);
+        }
         awaitPassage(flow);
         if (count < 0) {
           return;
