@@ -154,6 +154,12 @@ public enum HealthReason implements Reason {
       "The cluster accepts no new data, because the volume or the memory for data is full."
           + " Delete keys, or [add room](../operate/production.md).",
       ReportedIn.DEGRADED),
+  LIMITS_TOO_LOW(
+      "LimitsTooLow",
+      "A member's settings do not fit the real limits of its container, for example because an"
+          + " admission policy has lowered them. The message gives the"
+          + " [sizes](../operate/production.md#sizing-memory-and-disk). The cluster stays ready.",
+      ReportedIn.DEGRADED),
   VOLUME_LOST(
       "VolumeLost",
       "A member's volume was deleted, or was local to a deleted Kubernetes node. [Replace"

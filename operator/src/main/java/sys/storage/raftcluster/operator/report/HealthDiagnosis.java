@@ -40,7 +40,21 @@ final class HealthDiagnosis {
   private HealthDiagnosis() {}
 
   static Optional<Trouble> troubles(ReportInputs it) {
-    return impairment(it).or(() -> growthRefused(it)).or(() -> StandbyReport.trouble(it));
+    return impairment(it)
+        .or(() -> growthRefused(it))
+        .or(() -> StandbyReport.trouble(it))
+        .or(() -> limitsTooLow(it));
+  }
+
+  /** This is no impairment, because the member serves. */
+  private static Optional<Trouble> limitsTooLow(ReportInputs it) {
+    return Stream.concat(
+            it.seen().answering(),
+            it.seen().readReplicas().stream()
+                .flatMap(replica -> replica.node().asOptional().stream()))
+        .flatMap(node -> node.limitProblem().map(why -> node.member().name() + ": " + why).stream())
+        .findFirst()
+        .map(text -> new Trouble(HealthReason.LIMITS_TOO_LOW, text));
   }
 
   /** Returns a problem that impairs the members, or soon may. Refused volume growth is excluded. */

@@ -10,11 +10,12 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sys.storage.raft.client.settings.MemorySplit;
 
 /**
- * Divides the memory limit of a member's container. The heap holds requests and data in transit.
- * Direct memory holds keys and values. The rest is for the JVM itself. Without a limit, the pod
- * sets no variables and the image's defaults apply.
+ * Passes the {@link MemorySplit} of the spec's memory limit to a container. Images up to 0.3.0 need
+ * that, and later members notice by it if their real limit is lower. Without a limit, the pod sets
+ * no variables.
  */
 final class JvmMemoryBudget {
 
@@ -28,12 +29,6 @@ final class JvmMemoryBudget {
   static final String JVM = "JDK_JAVA_OPTIONS";
 
   private static final long MEBI = 1 << 20;
-  private static final long SMALLEST_HEAP = 64;
-  private static final long LARGEST_HEAP = 1024;
-  private static final long SMALLEST_DATA = 64;
-
-  /** MiB reserved for compiled code, classes, thread stacks and connection buffers. */
-  private static final long JVM_ITSELF = 128;
 
   /** The sizes with a unit that {@code bin/raft-node} accepts, but the JVM does not. */
   private static final Pattern OTHER_SPELLING =
@@ -48,12 +43,9 @@ final class JvmMemoryBudget {
     var environment = new ArrayList<EnvVar>();
     OptionalLong limit = limit(resources);
     if (limit.isPresent()) {
-      long mebibytes = limit.getAsLong() / MEBI;
-      long spare = mebibytes - JVM_ITSELF - SMALLEST_DATA;
-      long heap = Math.clamp(Math.min(mebibytes * 3 / 8, spare), SMALLEST_HEAP, LARGEST_HEAP);
-      long data = mebibytes - heap - Math.max(JVM_ITSELF, mebibytes / 8);
-      add(environment, users, HEAP, heap + "m");
-      add(environment, users, DATA, Math.max(SMALLEST_DATA, data) + "m");
+      MemorySplit split = MemorySplit.of(limit.getAsLong() / MEBI);
+      add(environment, users, HEAP, split.heap() + "m");
+      add(environment, users, DATA, split.data() + "m");
     }
     return environment;
   }

@@ -28,6 +28,8 @@ import sys.storage.raft.node.command.RestoreCommand;
 import sys.storage.raft.node.command.VotersCommand;
 import sys.storage.raft.node.disk.CorruptionException;
 import sys.storage.raft.node.disk.DiskTrouble;
+import sys.storage.raft.node.fallback.ThreadFallback;
+import sys.storage.raft.node.limits.ProcessSizing;
 import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.memory.ProcessLimits;
@@ -55,7 +57,8 @@ import sys.storage.raft.node.telemetry.LogSetup;
       "",
       "Backup commands: backup, archive, send-backup, try-backup, read-backup.",
       "Each command accepts --help.",
-      "RAFT_HEAP (256m) and RAFT_DIRECT_MEMORY (1g, for keys and values) set the memory."
+      "RAFT_HEAP (256m) and RAFT_DIRECT_MEMORY (1g, for keys and values) set the memory.",
+      "In a cgroup with a memory limit, the defaults follow that limit."
     },
     subcommands = {RestoreCommand.class, VotersCommand.class, RecoverCommand.class},
     exitCodeListHeading = "%nExit codes:%n",
@@ -107,6 +110,7 @@ public final class Main implements Callable<Integer> {
 
   /** Runs until a signal stops the process. */
   public static void main(String[] args) {
+    ProcessSizing.fit(Main.class, args);
     LongReads.reserveCarrier();
     // Configure logging now, because the subcommands do not. By default, Logback prints the debug
     // lines of every library, and those lines can contain secrets.
@@ -146,6 +150,7 @@ public final class Main implements Callable<Integer> {
     LogSetup.configure(settings.logLevel, settings.logFormat);
     warnOfSettings();
     OpenFileLimitCheck.check();
+    ProcessSizing.report();
     var end = new EndProcess();
     Thread.setDefaultUncaughtExceptionHandler(end::threadDied);
     var started = new AtomicReference<@Nullable NodeProcess>();
@@ -303,7 +308,7 @@ public final class Main implements Callable<Integer> {
     public void restartAs(String role) {
       log.warn("this member is leaving its cluster and restarting as {}", role);
       // Shut down in order, as on a signal, so that the caller still gets its response.
-      Thread.ofPlatform().name("restart").start(() -> System.exit(0));
+      ThreadFallback.PROCESS.start("restart", () -> System.exit(0));
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminSecrets;
@@ -61,7 +62,9 @@ final class MemberAdminClient implements BackupSource, AutoCloseable {
   MemberAdminClient(Optional<NodeTls> tls, AdminSecrets secrets) throws IOException {
     this.tls = tls;
     this.secrets = secrets.values().isEmpty() ? List.of("") : secrets.values();
-    this.http = HttpClients.client("backup", tls);
+    var threads = new QueuedThreadPool(/* maxThreads= */ 8, /* minThreads= */ 1);
+    threads.setName("backup");
+    this.http = HttpClients.client(threads, tls);
     http.setConnectTimeout(CONNECT_TIMEOUT.toMillis());
     http.setIdleTimeout(LONGEST_CALL.toMillis());
     http.setFollowRedirects(false);

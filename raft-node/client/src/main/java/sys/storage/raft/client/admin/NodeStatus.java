@@ -38,6 +38,8 @@ import sys.storage.raft.client.Member;
  * @param portProblem why the member cannot open a port, and what to do; absent otherwise
  * @param fileProblem which TLS file or secrets file the member refuses, why, and what to do; absent
  *     otherwise
+ * @param limitProblem which sizes do not fit the limits of the member's cgroup, and what to do;
+ *     absent otherwise
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -70,7 +72,98 @@ public record NodeStatus(
     Optional<StandbyStatus> standby,
     Optional<Archive> archive,
     Optional<String> portProblem,
-    Optional<String> fileProblem) {
+    Optional<String> fileProblem,
+    Optional<String> limitProblem) {
+
+  /** Creates the status of a member that fits the limits of its cgroup. */
+  public NodeStatus(
+      Member member,
+      String state,
+      Optional<UUID> clusterId,
+      String role,
+      long term,
+      Optional<Member> leader,
+      ConfigurationView configuration,
+      long operatorEpoch,
+      long commitIndex,
+      long appliedIndex,
+      long durableIndex,
+      long lastIndex,
+      long lastTerm,
+      long snapshotIndex,
+      long revision,
+      List<Peer> peers,
+      String mode,
+      List<String> violations,
+      Optional<FeatureLevel> featureLevel,
+      Optional<String> full,
+      Optional<Tls> tls,
+      Optional<Copy> copy,
+      Optional<StandbyStatus> standby,
+      Optional<Archive> archive,
+      Optional<String> portProblem,
+      Optional<String> fileProblem) {
+    this(
+        member,
+        state,
+        clusterId,
+        role,
+        term,
+        leader,
+        configuration,
+        operatorEpoch,
+        commitIndex,
+        appliedIndex,
+        durableIndex,
+        lastIndex,
+        lastTerm,
+        snapshotIndex,
+        revision,
+        peers,
+        mode,
+        violations,
+        featureLevel,
+        full,
+        tls,
+        copy,
+        standby,
+        archive,
+        portProblem,
+        fileProblem,
+        Optional.empty());
+  }
+
+  /** Returns this status with the member's problem with the limits of its cgroup. */
+  public NodeStatus withLimitProblem(Optional<String> problem) {
+    return new NodeStatus(
+        member,
+        state,
+        clusterId,
+        role,
+        term,
+        leader,
+        configuration,
+        operatorEpoch,
+        commitIndex,
+        appliedIndex,
+        durableIndex,
+        lastIndex,
+        lastTerm,
+        snapshotIndex,
+        revision,
+        peers,
+        mode,
+        violations,
+        featureLevel,
+        full,
+        tls,
+        copy,
+        standby,
+        archive,
+        portProblem,
+        fileProblem,
+        problem);
+  }
 
   /**
    * Creates the status of a member that has no problem with its ports or files.
@@ -160,7 +253,8 @@ public record NodeStatus(
         standby,
         archive,
         portProblem,
-        fileProblem);
+        fileProblem,
+        limitProblem);
   }
 
   /**
@@ -248,7 +342,8 @@ public record NodeStatus(
         standby,
         Optional.of(progress),
         portProblem,
-        fileProblem);
+        fileProblem,
+        limitProblem);
   }
 
   /**
@@ -334,7 +429,8 @@ public record NodeStatus(
         Optional.of(status).filter(it -> !it.equals(StandbyStatus.ORDINARY)),
         archive,
         portProblem,
-        fileProblem);
+        fileProblem,
+        limitProblem);
   }
 
   /**

@@ -47,7 +47,11 @@ final class SpaceReclaimer {
   void add(FileChannel file) throws IOException {
     long bytes = file.size();
     remainingBytes.put(file, bytes);
-    background.execute(() -> shrink(file, bytes));
+    try {
+      background.execute(() -> shrink(file, bytes));
+    } catch (OutOfMemoryError _) {
+      finish(); // The system refuses the thread.
+    }
   }
 
   /** The space that deleted files still take. */

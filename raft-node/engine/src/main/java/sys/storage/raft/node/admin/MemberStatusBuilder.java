@@ -31,6 +31,7 @@ public final class MemberStatusBuilder {
   private final Supplier<Optional<NodeStatus.Archive>> archive;
   private final Supplier<Optional<String>> portProblem;
   private final Supplier<Optional<String>> fileProblem;
+  private final Supplier<Optional<String>> limitProblem;
 
   /**
    * Creates the builder for a member that uses no TLS and is not part of a standby cluster.
@@ -44,6 +45,7 @@ public final class MemberStatusBuilder {
         violations,
         Optional::empty,
         () -> StandbyStatus.ORDINARY,
+        Optional::empty,
         Optional::empty,
         Optional::empty,
         Optional::empty);
@@ -62,7 +64,8 @@ public final class MemberStatusBuilder {
       Supplier<StandbyStatus> standby,
       Supplier<Optional<NodeStatus.Archive>> archive,
       Supplier<Optional<String>> portProblem,
-      Supplier<Optional<String>> fileProblem) {
+      Supplier<Optional<String>> fileProblem,
+      Supplier<Optional<String>> limitProblem) {
     this.node = node;
     this.safetyMode = safetyMode;
     this.violations = violations;
@@ -71,6 +74,7 @@ public final class MemberStatusBuilder {
     this.archive = archive;
     this.portProblem = portProblem;
     this.fileProblem = fileProblem;
+    this.limitProblem = limitProblem;
   }
 
   /** Returns the status, which may be a few milliseconds old. */
@@ -84,7 +88,9 @@ public final class MemberStatusBuilder {
   }
 
   private NodeStatus withProblems(NodeStatus status) {
-    return status.withProblems(portProblem.get(), fileProblem.get());
+    return status
+        .withProblems(portProblem.get(), fileProblem.get())
+        .withLimitProblem(limitProblem.get());
   }
 
   /**

@@ -3,6 +3,7 @@ package sys.storage.raft.node.admin;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import sys.storage.raft.node.fallback.ThreadFallback;
 
 /** Repeats a blocking check on its own thread until it is closed. */
 public final class PeriodicCheck implements AutoCloseable {
@@ -19,7 +20,7 @@ public final class PeriodicCheck implements AutoCloseable {
   public static PeriodicCheck start(String name, Duration interval, Round round) {
     var check = new PeriodicCheck();
     // A virtual thread would occupy its carrier while the disk hangs.
-    Thread.ofPlatform().name(name).daemon().start(() -> check.repeat(interval, round));
+    ThreadFallback.PROCESS.start(name, () -> check.repeat(interval, round));
     return check;
   }
 

@@ -3,6 +3,7 @@ package sys.storage.raft.node.member;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.concurrent.Executor;
+import sys.storage.raft.node.fallback.ThreadFallback;
 
 /**
  * Gives each lane its own thread. The node ends if any of these threads dies. Turns of the core and
@@ -47,7 +48,7 @@ public final class ThreadLanes implements Lanes {
 
   @Override
   public Executor background() {
-    return work -> Thread.ofPlatform().daemon().name("log-segments").start(work);
+    return work -> ThreadFallback.PROCESS.start("log-segments", work);
   }
 
   @Override

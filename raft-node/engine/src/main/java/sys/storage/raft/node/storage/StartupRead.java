@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import sys.storage.raft.node.fallback.ThreadFallback;
 
 /**
  * A step of a member's start that reads files. A step with gigabytes to read runs in its own
@@ -38,10 +39,8 @@ public final class StartupRead<T> {
       return new StartupRead<>(CompletableFuture.completedFuture(run(step)));
     }
     var result = new CompletableFuture<T>();
-    Thread.ofPlatform()
-        .daemon()
-        .name(threadName)
-        .start(
+    ThreadFallback.PROCESS.start(
+            threadName,
             () -> {
               try {
                 result.complete(run(step));

@@ -47,7 +47,6 @@ public final class HttpPort implements AutoCloseable {
   public static final int INTERNAL_CONNECTIONS = 256;
 
   private static final int MIN_THREADS = 4;
-  private static final int IDLE_THREAD_MILLIS = 10_000;
 
   /**
    * The size limit for the request line and headers. It must fit a range request, which names two
@@ -120,7 +119,7 @@ public final class HttpPort implements AutoCloseable {
     var limit = new ConnectionLimiter(quota);
     var rate = new MinimumDataRateEnforcer(memory.account());
     var gate = new RequestIntakeHandler(memory, limit, rate);
-    QueuedThreadPool pool = threadPool(name);
+    QueuedThreadPool pool = BudgetedThreadPool.ofPort(name, MIN_THREADS, MAX_THREADS);
     // Without a fast path, Jetty already calls the handlers on a thread of the pool.
     var regular = new RegularPathHandler(memory, rate, quick.isPresent() ? pool : Runnable::run);
     Javalin javalin =
@@ -204,12 +203,6 @@ public final class HttpPort implements AutoCloseable {
   private static void insert(FastPathHandler route, Server server) {
     server.insertHandler(route);
     server.setDynamic(false);
-  }
-
-  private static QueuedThreadPool threadPool(String name) {
-    var pool = new QueuedThreadPool(MAX_THREADS, MIN_THREADS, IDLE_THREAD_MILLIS);
-    pool.setName(name);
-    return pool;
   }
 
   /** Returns the port that is actually bound. */

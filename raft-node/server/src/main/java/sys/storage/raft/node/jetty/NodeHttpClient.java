@@ -60,7 +60,7 @@ public final class NodeHttpClient implements AutoCloseable {
    */
   public NodeHttpClient(Optional<NodeTls> tls) throws IOException {
     this.tls = tls;
-    this.http = HttpClients.client("node-calls", tls);
+    this.http = HttpClients.client(BudgetedThreadPool.ofClient("node-calls"), tls);
     http.setConnectTimeout(CONNECT_TIMEOUT.toMillis());
     http.setIdleTimeout(IDLE_TIMEOUT.toMillis());
     http.setMaxConnectionsPerDestination(MAX_AT_ONCE);

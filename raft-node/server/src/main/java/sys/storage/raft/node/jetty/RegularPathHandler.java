@@ -8,6 +8,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.limits.ProcessSizing;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
 
 /**
@@ -21,9 +22,11 @@ final class RegularPathHandler extends Handler.Wrapper {
    * preferred because, on two busy cores, a request costs a fifth less on them: the virtual thread
    * scheduler wakes twice as many threads per request. Requests beyond this limit run on virtual
    * threads, because more platform threads would take CPU time from the thread that answers other
-   * members.
+   * members. Half of the port's budget of threads remains for reading and writing.
    */
-  static final int PLATFORM_SLOTS = 8 * Runtime.getRuntime().availableProcessors();
+  static final int PLATFORM_SLOTS =
+      Math.min(
+          8 * Runtime.getRuntime().availableProcessors(), ProcessSizing.threads().perPort() / 2);
 
   private final HttpPort.PortMemory memory;
   private final MinimumDataRateEnforcer rate;

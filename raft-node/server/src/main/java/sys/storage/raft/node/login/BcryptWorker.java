@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import sys.storage.raft.node.fallback.ThreadFallback;
 import sys.storage.raft.node.login.BcryptSchedule.Ticket;
 import sys.storage.raft.node.state.command.EtcdFailure;
 
@@ -48,7 +49,7 @@ final class BcryptWorker {
   private synchronized Optional<Task> add(InetSocketAddress client, String account, Task task) {
     if (!running) {
       // A virtual thread is not preempted, so bcrypt would delay the other virtual threads.
-      Thread.ofPlatform().name("bcrypt").daemon().start(this::run);
+      ThreadFallback.PROCESS.start("bcrypt", this::run);
       running = true;
     }
     notifyAll();

@@ -12,6 +12,7 @@ import sys.storage.raft.node.disk.Disk;
 import sys.storage.raft.node.disk.LocalDisk;
 import sys.storage.raft.node.etcd.PortBinding;
 import sys.storage.raft.node.fault.MemberFaultInjector;
+import sys.storage.raft.node.limits.ProcessSizing;
 import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.member.RaftNode;
@@ -105,7 +106,8 @@ public final class NodeProcess implements AutoCloseable {
             engine.standby::status,
             engine.archive::status,
             etcdBinding::problem,
-            credentials::fileProblem);
+            credentials::fileProblem,
+            ProcessSizing::problem);
     var feed = new MemberFeed(engine.node, view);
     var split =
         new SplitRestoreDetector(engine.node, new FormerPeersFile(directory), engine.reports);

@@ -31,6 +31,7 @@ import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.RequestBodyReader;
+import sys.storage.raft.node.jetty.BudgetedThreadPool;
 import sys.storage.raft.node.standby.PrimaryClient;
 import sys.storage.raft.node.standby.PrimaryLogPage;
 import sys.storage.raft.node.standby.SnapshotStream;
@@ -71,7 +72,7 @@ final class HttpPrimaryClient implements PrimaryClient, AutoCloseable {
   HttpPrimaryClient(PrimaryAccess access, Optional<UUID> standby) throws IOException {
     this.standby = standby;
     this.access = access;
-    this.http = HttpClients.client("primary", StandbyClientTls.context(access));
+    this.http = HttpClients.client(BudgetedThreadPool.ofClient("primary"), StandbyClientTls.context(access));
     http.setConnectTimeout(CONNECT_TIMEOUT.toMillis());
     http.setFollowRedirects(false);
     try {

@@ -16,6 +16,7 @@ import org.eclipse.jetty.websocket.client.ClientUpgradeRequest;
 import org.eclipse.jetty.websocket.client.WebSocketClient;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.http.HttpRoute;
+import sys.storage.raft.node.jetty.BudgetedThreadPool;
 import sys.storage.raft.node.jetty.FragmentWriter;
 import sys.storage.raft.node.jetty.InlineClientConnector;
 import sys.storage.raft.node.jetty.SessionWire;
@@ -72,7 +73,7 @@ final class PeerConnector implements AutoCloseable {
   }
 
   private WebSocketClient client() {
-    HttpClient http = HttpClients.client("peer-client", tls, new InlineClientConnector());
+    HttpClient http = HttpClients.client(BudgetedThreadPool.ofClient("peer-client"), tls, new InlineClientConnector());
     http.setByteBufferPool(FrameBuffers.pool());
     http.setConnectTimeout(TIMEOUT.toMillis());
     if (tls.isPresent()) {

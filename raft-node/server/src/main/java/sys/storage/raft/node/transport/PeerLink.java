@@ -21,6 +21,7 @@ import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.message.Message;
+import sys.storage.raft.node.fallback.ThreadFallback;
 import sys.storage.raft.node.http.HttpRoute;
 
 /**
@@ -58,7 +59,7 @@ final class PeerLink implements AutoCloseable {
   private final Consumer<PeerLink> ended;
   private final ArrayBlockingQueue<Message> queue = new ArrayBlockingQueue<>(QUEUE_MESSAGES);
   private final AtomicBoolean closed = new AtomicBoolean();
-  private final Thread thread;
+  private volatile Thread thread = new Thread();
 
   /**
    * The number of messages that the link's thread has not written yet. Newer messages must not
@@ -98,11 +99,10 @@ final class PeerLink implements AutoCloseable {
     this.droppedMessages = counters.droppedFor(peer.name());
     this.unreachable = unreachable;
     this.ended = ended;
-    this.thread = Thread.ofPlatform().daemon().name("link-" + peer.name()).unstarted(this::run);
   }
 
   void start() {
-    thread.start();
+    thread = ThreadFallback.PROCESS.start("link-" + peer.name(), this::run);
   }
 
   MemberId peer() {

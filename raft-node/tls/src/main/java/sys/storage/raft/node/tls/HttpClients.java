@@ -14,9 +14,6 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 /** Creates the Jetty clients that connect to other nodes. */
 public final class HttpClients {
 
-  private static final int THREADS = 8;
-  private static final int IDLE_THREAD_MILLIS = 10_000;
-
   private HttpClients() {}
 
   /**
@@ -24,27 +21,25 @@ public final class HttpClients {
    *
    * @param tls empty if the node does not use TLS
    */
-  public static HttpClient client(String name, Optional<NodeTls> tls) {
-    return client(name, tls, new ClientConnector());
+  public static HttpClient client(QueuedThreadPool threads, Optional<NodeTls> tls) {
+    return client(threads, tls, new ClientConnector());
   }
 
   /** Creates a client that opens its connections with the given connector. */
-  public static HttpClient client(String name, Optional<NodeTls> tls, ClientConnector connector) {
+  public static HttpClient client(QueuedThreadPool threads, Optional<NodeTls> tls, ClientConnector connector) {
     return client(
-        name, connector, tls.<SslContextFactory.Client>map(Tls::new).orElseGet(NoTls::new));
+        threads, connector, tls.<SslContextFactory.Client>map(Tls::new).orElseGet(NoTls::new));
   }
 
   /** Creates a client for another cluster, which the caller must start. */
-  public static HttpClient client(String name, SSLContext context) {
+  public static HttpClient client(QueuedThreadPool threads, SSLContext context) {
     var tls = new SslContextFactory.Client();
     tls.setSslContext(context);
-    return client(name, new ClientConnector(), tls);
+    return client(threads, new ClientConnector(), tls);
   }
 
   private static HttpClient client(
-      String name, ClientConnector connector, SslContextFactory.Client tls) {
-    var threads = new QueuedThreadPool(THREADS, 1, IDLE_THREAD_MILLIS);
-    threads.setName(name);
+      QueuedThreadPool threads, ClientConnector connector, SslContextFactory.Client tls) {
 
     connector.setSelectors(1);
     connector.setExecutor(threads);

@@ -39,7 +39,11 @@ final class ChunkPrefetcher implements AutoCloseable {
     taken++;
     int wanted = Math.min(MOST_PREFETCHED, taken / TAKEN_PER_PREFETCHED);
     while (!allocator.isShutdown() && prefetched.size() < wanted) {
-      prefetched.add(CompletableFuture.supplyAsync(allocation, allocator));
+      try {
+        prefetched.add(CompletableFuture.supplyAsync(allocation, allocator));
+      } catch (OutOfMemoryError _) {
+        allocator.shutdown(); // The system refuses the thread, so the caller allocates.
+      }
     }
     return chunk;
   }

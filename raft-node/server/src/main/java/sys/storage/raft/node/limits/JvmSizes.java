@@ -1,0 +1,74 @@
+package sys.storage.raft.node.limits;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalLong;
+import sys.storage.raft.client.settings.MemorySplit;
+
+/**
+ * The sizes that a JVM's options set explicitly. The defaults in {@code jvm.options} do not count.
+ *
+ * @param heap in MiB
+ * @param data the direct memory in MiB
+ */
+record JvmSizes(OptionalLong heap, OptionalLong data, OptionalLong processors) {
+
+  /** The sizes in {@code jvm.options}. */
+  static final MemorySplit DEFAULTS = new MemorySplit(256, 1024);
+
+  static final String HEAP = "-Xmx";
+  static final String DATA = "-XX:MaxDirectMemorySize=";
+  static final String PROCESSORS = "-XX:ActiveProcessorCount=";
+
+  /** Parses the options, because the JVM reports a rounded heap, which may seem not to fit. */
+  static JvmSizes of(List<String> options) {
+    return new JvmSizes(
+        explicit(values(options, HEAP, "-XX:MaxHeapSize="), DEFAULTS.heap()),
+        explicit(values(options, DATA), DEFAULTS.data()),
+        values(options, PROCESSORS).reversed().stream()
+            .limit(1)
+            .mapToLong(Long::longValue)
+            .filter(count -> count > 0)
+            .findFirst());
+  }
+
+  /** Whether the JVM would refuse these options together with a maximum heap of so many MiB. */
+  static boolean startsWithMoreHeap(List<String> options, long heap) {
+    return values(options, "-Xms", "-XX:InitialHeapSize=", "-XX:MinHeapSize=").stream()
+        .anyMatch(bytes -> bytes > heap << 20);
+  }
+
+  MemorySplit memory() {
+    return new MemorySplit(heap.orElse(DEFAULTS.heap()), data.orElse(DEFAULTS.data()));
+  }
+
+  boolean setsMemory() {
+    return heap.isPresent() || data.isPresent();
+  }
+
+  private static OptionalLong explicit(List<Long> bytes, long byDefault) {
+    return bytes.isEmpty() || bytes.equals(List.of(byDefault << 20)) || bytes.getLast() == 0
+        ? OptionalLong.empty()
+        : OptionalLong.of(bytes.getLast() >> 20);
+  }
+
+  private static List<Long> values(List<String> options, String... names) {
+    return options.stream()
+        .<Long>mapMulti(
+            (option, found) -> {
+              for (String name : names) {
+                if (option.startsWith(name)) {
+                  found.accept(number(option.substring(name.length()).toLowerCase(Locale.ROOT)));
+                }
+              }
+            })
+        .toList();
+  }
+
+  /** The JVM has already checked the syntax. */
+  private static long number(String text) {
+    int unit = "kmgt".indexOf(text.charAt(text.length() - 1)) + 1;
+    String digits = unit == 0 ? text : text.substring(0, text.length() - 1);
+    return (digits.startsWith("0x") ? Long.decode(digits) : Long.parseLong(digits)) << (10 * unit);
+  }
+}

@@ -1,0 +1,77 @@
+package sys.storage.raft.node.limits;
+
+import com.google.common.base.Suppliers;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Applies {@link Sizing} to this process. Thread-safe. */
+public final class ProcessSizing {
+
+  /** Tests set the property, to give a process limits without the right to create a cgroup. */
+  private static final Cgroup CGROUP =
+      new Cgroup(Path.of(System.getProperty("raft.procSelf", "/proc/self")));
+
+  private static final Supplier<Sizing> CURRENT =
+      Suppliers.memoizeWithExpiration(ProcessSizing::read, Duration.ofSeconds(1));
+
+  private static final Logger log = LoggerFactory.getLogger(ProcessSizing.class);
+
+  private ProcessSizing() {}
+
+  /**
+   * Starts the program again if this JVM has the wrong sizes. Call it before the program has any
+   * effect.
+   */
+  public static void fit(Class<?> main, String[] arguments) {
+    Sizing sizing = CURRENT.get();
+    // A command that only passes data on may rightly have a larger heap than a member.
+    boolean subcommand = arguments.length > 0 && arguments[0].matches("[a-z].*");
+    List<String> corrections = sizing.corrections();
+    if (corrections.isEmpty() || (subcommand && sizing.requested().setsMemory())) {
+      return;
+    }
+    try {
+      Relaunch.with(corrections, main);
+    } catch (IOException e) {
+      log.warn(
+          "cannot fit the JVM into its cgroup ({}): start java with {}",
+          e.getMessage(),
+          String.join(" ", corrections));
+    }
+  }
+
+  /** Logs the sizes if there are limits, and warns of those that do not fit. */
+  public static void report() {
+    Sizing sizing = CURRENT.get();
+    if (!sizing.limits().equals(CgroupLimits.NONE)) {
+      log.info(
+          "within the limits of its cgroup, the member uses {} processors, {}",
+          sizing.visibleProcessors(),
+          Sizing.text(sizing.running()));
+    }
+    sizing.problem().ifPresent(problem -> log.warn("{}", problem));
+  }
+
+  /** Returns what does not fit the limits, as they were at most a second ago, and what to do. */
+  public static Optional<String> problem() {
+    return CURRENT.get().problem();
+  }
+
+  public static ThreadBudget threads() {
+    return ThreadBudget.of(CURRENT.get().limits());
+  }
+
+  private static Sizing read() {
+    return new Sizing(
+        CGROUP.limits(),
+        ManagementFactory.getRuntimeMXBean().getInputArguments(),
+        Runtime.getRuntime().availableProcessors());
+  }
+}
