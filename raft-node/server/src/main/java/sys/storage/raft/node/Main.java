@@ -162,7 +162,7 @@ public final class Main implements Callable<Integer> {
           if (process == null) {
             log.info("stopped before start-up had completed");
           } else if (departing.compareAndSet(false, true)) { // A second SIGTERM skips the drain.
-            log.info("shutting down: serving requests until no more arrive, for at most 5 s");
+            log.info("shutting down: serving requests until the clients have left");
             process.depart();
           }
           System.exit(0);

@@ -27,7 +27,7 @@ class DepartureTest {
       TestNode leaving = cluster.leader();
       assertThat(Http.get(leaving.api().resolve("/health/ready")).statusCode()).isEqualTo(200);
 
-      CompletableFuture<Void> departure = CompletableFuture.runAsync(leaving.process()::depart);
+      leaving.process().announceDeparture();
       await()
           .atMost(PATIENCE)
           .until(() -> Http.get(leaving.api().resolve("/health/ready")).statusCode() == 503);
@@ -37,6 +37,7 @@ class DepartureTest {
         assertThat(written.headers().firstValue("Connection")).contains("close");
       }
 
+      CompletableFuture<Void> departure = CompletableFuture.runAsync(leaving.process()::depart);
       await().atMost(PATIENCE).until(departure::isDone);
       assertThat(cluster.leader()).isNotSameAs(leaving);
     }

@@ -161,10 +161,11 @@ public final class TestNode implements AutoCloseable {
       throws IOException {
     var settings = new NodeSettings();
     settings.bindAddress = "127.0.0.1";
-    settings.clientPort = 0;
-    settings.peerPort = 0;
-    settings.adminPort = 0;
-    settings.etcdPort = addresses.etcdPort();
+    Addresses.Ports ports = addresses.toOpen(directory.member().name());
+    settings.clientPort = ports.client();
+    settings.peerPort = ports.peer();
+    settings.adminPort = ports.admin();
+    settings.etcdPort = ports.etcd();
     settings.readReplica = addresses.readReplicas.contains(directory.member().name());
     settings.adminSecrets = addresses.adminSecrets;
     settings.tlsDir = addresses.tlsDirs.getOrDefault(directory.member().name(), "");
@@ -229,6 +230,7 @@ public final class TestNode implements AutoCloseable {
     private final Set<String> readReplicas = ConcurrentHashMap.newKeySet();
     private volatile Optional<PeerProxy> proxy = Optional.empty();
     private volatile boolean servesEtcd;
+    private volatile boolean keepsPorts;
     private volatile String adminSecrets = "";
     private volatile AdminSecrets secret = AdminSecrets.NONE;
     private final ConcurrentHashMap<String, String> tlsDirs = new ConcurrentHashMap<>();
@@ -292,6 +294,19 @@ public final class TestNode implements AutoCloseable {
     @Override
     public Optional<String> advertisedClient(MemberId member) {
       return advertisedClient;
+    }
+
+    /** Lets the nodes that start from now on have the same ports after a restart. */
+    public void keepPorts() {
+      keepsPorts = true;
+    }
+
+    private Ports toOpen(String name) {
+      return keepsPorts
+          ? ports.computeIfAbsent(
+              name,
+              _ -> new Ports(FreePorts.next(), FreePorts.next(), FreePorts.next(), etcdPort()))
+          : new Ports(0, 0, 0, etcdPort());
     }
 
     /** 0 for none. */

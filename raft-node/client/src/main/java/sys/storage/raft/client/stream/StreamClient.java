@@ -9,6 +9,7 @@ import java.net.http.HttpTimeoutException;
 import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -46,6 +47,10 @@ public final class StreamClient implements AutoCloseable {
   private boolean sending;
   private volatile Optional<WebSocket> socket = Optional.empty();
   private volatile Optional<IOException> broken = Optional.empty();
+
+  /** The member's reason, if it has closed the stream with {@link StreamCodec#SENT_AWAY}. */
+  private volatile Optional<String> sentAway = Optional.empty();
+
   private volatile long lastFrameNanos = System.nanoTime();
 
   /** When the last frame arrived, or when a request was last sent with no other one pending. */
@@ -193,7 +198,7 @@ public final class StreamClient implements AutoCloseable {
     waiting.put(id, reply);
     var unused = reply.whenComplete((unusedReply, unusedFailure) -> waiting.remove(id));
     // Check only after registering the future, so that any later failure completes it too.
-    broken.ifPresentOrElse(reply::completeExceptionally, () -> enqueue(numbered, bytes));
+    broken.ifPresentOrElse(reason -> end(id, reply, reason), () -> enqueue(numbered, bytes));
     return reply;
   }
 
@@ -259,7 +264,15 @@ public final class StreamClient implements AutoCloseable {
       broken = Optional.of(reason);
     }
     socket.ifPresent(WebSocket::abort);
-    waiting.values().forEach(reply -> reply.completeExceptionally(reason));
+    waiting.forEach((id, reply) -> end(id, reply, reason));
+  }
+
+  private void end(long id, CompletableFuture<StreamReply> reply, IOException reason) {
+    sentAway
+        .map(text -> text.getBytes(StandardCharsets.UTF_8))
+        .ifPresentOrElse(
+            text -> reply.complete(new StreamReply(id, StreamReply.Status.NO_LEADER, 0, 0, text)),
+            () -> reply.completeExceptionally(reason));
   }
 
   @Override
@@ -328,6 +341,9 @@ public final class StreamClient implements AutoCloseable {
 
     @Override
     public CompletionStage<?> onClose(WebSocket from, int code, String reason) {
+      if (code == StreamCodec.SENT_AWAY) {
+        sentAway = Optional.of(reason);
+      }
       fail(new IOException("the member closed the stream: %d %s".formatted(code, reason)));
       return CompletableFuture.allOf();
     }

@@ -42,6 +42,12 @@ public final class StreamCodec {
    */
   public static final String FORWARDING = "raft-kv.2-forwarding";
 
+  /**
+   * The close code of a member that stops in order. The member has executed none of the requests
+   * that have no reply, so the client can send them to another member.
+   */
+  public static final int SENT_AWAY = 4503;
+
   /** The maximum frame size that either side accepts. */
   public static final int MAX_FRAME_BYTES = 4 << 20;
 

@@ -71,6 +71,7 @@ public final class Store implements AutoCloseable {
   private final TimeoutSweeper catchUp;
   private final TimeoutSweeper lag;
   private final AtomicLong lastApplied = new AtomicLong();
+  private volatile boolean refusesForwarded;
   private volatile boolean closed;
 
   /**
@@ -365,6 +366,11 @@ public final class Store implements AutoCloseable {
     };
   }
 
+  /** Refuses further writes of other members, so that none is in progress when this one stops. */
+  public void refuseForwarded() {
+    refusesForwarded = true;
+  }
+
   /**
    * Answers a request that another member has sent to this member as its leader. The request is
    * never forwarded again.
@@ -372,6 +378,13 @@ public final class Store implements AutoCloseable {
    * @param starter lets the requests of one frame share a confirmation of the leader
    */
   public CompletableFuture<ForwardedResponse> answer(ForwardedRequest request, Executor starter) {
+    if (refusesForwarded && request.kind() == ForwardedRequest.Kind.EXECUTE) {
+      var refusal =
+          new RetryableRefusal(
+              RetryableRefusal.Why.STOPPING,
+              node.self().name() + " is shutting down: try another member");
+      return CompletableFuture.completedFuture(ForwardedResponse.of(request.id(), refusal));
+    }
     return node.member().isEmpty()
         ? CompletableFuture.completedFuture(ForwardedResponse.of(request.id(), noMember()))
         : asLeader.answer(running(), request, starter);

@@ -3,6 +3,7 @@ package sys.storage.raft.node.adminapi;
 import java.util.Optional;
 import sys.storage.raft.node.admin.AdminOperations;
 import sys.storage.raft.node.admin.ClusterAlarms;
+import sys.storage.raft.node.http.Drainable;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.memory.MemoryAccount;
@@ -11,7 +12,7 @@ import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.tls.PortTls;
 
 /** The admin port with all its routes. */
-public final class AdminPort implements AutoCloseable {
+public final class AdminPort implements Drainable, AutoCloseable {
 
   private final HttpPort port;
 
@@ -59,6 +60,16 @@ public final class AdminPort implements AutoCloseable {
 
   public int port() {
     return port.port();
+  }
+
+  @Override
+  public void sendClientsAway() {
+    port.sendClientsAway();
+  }
+
+  @Override
+  public boolean isDrained() {
+    return port.isDrained();
   }
 
   @Override

@@ -5,8 +5,10 @@ import io.javalin.http.HandlerType;
 import java.util.Optional;
 import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.http.ClientQuota;
+import sys.storage.raft.node.http.Drainable;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.RequestAuth;
+import sys.storage.raft.node.http.StartupGate;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.jetty.NodeHttpClient;
 import sys.storage.raft.node.login.Passwords;
@@ -30,7 +32,7 @@ import sys.storage.raft.node.tls.PortTls;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /** The HTTP port for clients, with all its routes. */
-public final class ApiPort implements AutoCloseable {
+public final class ApiPort implements Drainable, AutoCloseable {
 
   private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=utf-8";
 
@@ -42,6 +44,7 @@ public final class ApiPort implements AutoCloseable {
   private final WatchRoute watch;
   private final WebPageRoutes page;
   private final HealthRoutes health;
+  private final StreamRoute stream;
   private final HttpPort port;
 
   /**
@@ -65,6 +68,7 @@ public final class ApiPort implements AutoCloseable {
       NodeMetrics metrics,
       MemoryAccount account,
       MemberFeed member,
+      StartupGate gate,
       ShutdownDrain drain,
       boolean readReplica,
       int connectionsPerClient,
@@ -77,6 +81,7 @@ public final class ApiPort implements AutoCloseable {
         new HealthRoutes(
             node,
             member,
+            gate,
             drain,
             readReplica ? Optional.of(new ReadReplicaSyncCheck(store)) : Optional.empty());
     var router = new LeaderRouter(node, state, addresses, relay, store, new BlockingStore(store));
@@ -88,9 +93,12 @@ public final class ApiPort implements AutoCloseable {
     var users = new RequestAuth(state, passwords);
     var fastPath =
         new FastPathKvHandler(
-            node, state, account.pool(Share.REQUESTS), drain, metrics, store, users);
+            node, state, account.pool(Share.REQUESTS), gate, drain, metrics, store, users);
     // The executor exists only once the port is open, so it is looked up for each task.
     var forwarding = new StreamRouter.Forwarding(store, task -> fastPath.answers().execute(task));
+    stream =
+        new StreamRoute(
+            node, state, forwarding, addresses, account, users, gate, streams, clientLog);
     port =
         HttpPort.open(
             "api",
@@ -103,6 +111,12 @@ public final class ApiPort implements AutoCloseable {
             tls.map(it -> new PortTls(it, CallerKind.CLIENTS)),
             Optional.of(fastPath),
             config -> {
+              config.routes.before(
+                  ctx -> {
+                    if (!HttpRoute.has(ctx.path(), HttpRoute.Trait.WITHOUT_USER)) {
+                      gate.pass();
+                    }
+                  });
               users.addTo(config.routes);
               new KvRoutes(router).addTo(config.routes);
               new KvListAndBatchRoutes(router).addTo(config.routes);
@@ -111,9 +125,7 @@ public final class ApiPort implements AutoCloseable {
               new StandbyRoutes(cluster).addTo(config.routes);
               watch.addTo(config.routes);
               page.addTo(config.routes);
-              new StreamRoute(
-                      node, state, forwarding, addresses, account, users, streams, clientLog)
-                  .addTo(config);
+              stream.addTo(config);
               metrics(config, metrics);
               config.jetty.modifyServer(
                   server -> server.setRequestLog(new ExpensiveRequestLogger(clientLog)));
@@ -144,6 +156,19 @@ public final class ApiPort implements AutoCloseable {
 
   public int port() {
     return port.port();
+  }
+
+  @Override
+  public void sendClientsAway() {
+    port.sendClientsAway();
+    stream.sendClientsAway();
+    watch.close();
+    page.close();
+  }
+
+  @Override
+  public boolean isDrained() {
+    return port.isDrained() && stream.isDrained();
   }
 
   /** Ends the watches, waits briefly for other responses to be sent, and closes the port. */

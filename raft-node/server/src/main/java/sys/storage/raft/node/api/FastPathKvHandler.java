@@ -9,6 +9,7 @@ import org.eclipse.jetty.util.Callback;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.http.RequestAuth;
+import sys.storage.raft.node.http.StartupGate;
 import sys.storage.raft.node.jetty.FastPathHandler;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.NodeView;
@@ -38,6 +39,7 @@ final class FastPathKvHandler extends FastPathHandler {
   private final NodeView node;
   private final ReadableState state;
   private final MemoryPool memory;
+  private final StartupGate gate;
   private final ShutdownDrain drain;
   private final NodeMetrics metrics;
   private final Store store;
@@ -47,6 +49,7 @@ final class FastPathKvHandler extends FastPathHandler {
       NodeView node,
       ReadableState state,
       MemoryPool memory,
+      StartupGate gate,
       ShutdownDrain drain,
       NodeMetrics metrics,
       Store store,
@@ -55,6 +58,7 @@ final class FastPathKvHandler extends FastPathHandler {
     this.node = node;
     this.state = state;
     this.memory = memory;
+    this.gate = gate;
     this.drain = drain;
     this.metrics = metrics;
     this.store = store;
@@ -89,7 +93,7 @@ final class FastPathKvHandler extends FastPathHandler {
   @Override
   protected boolean take(Request request, Response response, Callback callback) {
     Optional<MemberView> member = node.view();
-    if (drain.hasBegun() || member.isEmpty()) {
+    if (drain.hasBegun() || member.isEmpty() || gate.holdsBack()) {
       return false;
     }
 

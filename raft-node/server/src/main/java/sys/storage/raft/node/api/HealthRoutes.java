@@ -11,6 +11,7 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.http.HttpRoute;
+import sys.storage.raft.node.http.StartupGate;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.page.LogEntrySummary;
@@ -36,6 +37,7 @@ final class HealthRoutes {
 
   private final NodeView node;
   private final MemberFeed member;
+  private final StartupGate gate;
   private final ShutdownDrain drain;
   private final Optional<ReadReplicaSyncCheck> copy;
 
@@ -50,9 +52,11 @@ final class HealthRoutes {
    *     that is meant to vote
    */
   HealthRoutes(
-      NodeView node, MemberFeed member, ShutdownDrain drain, Optional<ReadReplicaSyncCheck> copy) {
+      NodeView node, MemberFeed member, StartupGate gate,
+      ShutdownDrain drain, Optional<ReadReplicaSyncCheck> copy) {
     this.node = node;
     this.member = member;
+    this.gate = gate;
     this.drain = drain;
     this.copy = copy;
   }
@@ -132,6 +136,10 @@ final class HealthRoutes {
     long lag = core.commitIndex() - core.appliedIndex();
     return lag > READY_LAG_ENTRIES || member.get().load().unappliedBytes() > READY_LAG_BYTES
         ? Optional.of("%d committed entries are not applied yet".formatted(lag))
-        : copy.flatMap(ReadReplicaSyncCheck::missing);
+        : copy.flatMap(ReadReplicaSyncCheck::missing).or(this::problemOfStart);
+  }
+
+  private Optional<String> problemOfStart() {
+    return gate.isRecovering() ? Optional.of("catching up after a restart") : Optional.empty();
   }
 }

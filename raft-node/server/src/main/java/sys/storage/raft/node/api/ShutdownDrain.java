@@ -2,24 +2,20 @@ package sys.storage.raft.node.api;
 
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
-import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.HttpRoute.Trait;
 
 /**
- * Drains client traffic before a node shuts down. Kubernetes Services and proxies learn of the
- * shutdown slightly late, and keep sending requests until then. During the drain, the node reports
- * that it is not ready and sets {@code Connection: close} on its responses, so that clients
- * reconnect to another node. The node keeps answering until the requests stop. Thread-safe.
+ * The HTTP API of a member that is about to stop, but still listens. The member reports that it is
+ * not ready and sets {@code Connection: close}, so that the clients of a Kubernetes Service or a
+ * proxy reconnect to another member. Thread-safe.
  */
 public final class ShutdownDrain {
 
-  private static final long QUIET_NANOS = Duration.ofSeconds(1).toNanos();
-  private static final long LONGEST_NANOS = Duration.ofSeconds(5).toNanos();
-  private static final long LOOK_AGAIN_MILLIS = 20;
-
+  private final AtomicLong arrivals = new AtomicLong();
   private volatile boolean begun;
-  private volatile long lastRequestNanos;
+  private volatile boolean keepsConnections;
 
   void addTo(RoutesConfig routes) {
     routes.before(this::arrived);
@@ -27,28 +23,34 @@ public final class ShutdownDrain {
 
   private void arrived(Context ctx) {
     if (begun) {
-      ctx.header("Connection", "close");
+      if (!keepsConnections) {
+        ctx.header("Connection", "close");
+      }
       if (!HttpRoute.has(ctx.path(), Trait.ABOUT_THE_NODE)) {
-        lastRequestNanos = System.nanoTime();
+        arrivals.incrementAndGet();
       }
     }
   }
 
   public void begin() {
-    lastRequestNanos = System.nanoTime();
     begun = true;
+  }
+
+  /**
+   * Lets the clients that keep coming back stay connected until the port stops listening. The
+   * kernel resets a connection that is being accepted at that moment, and its client cannot tell
+   * whether its request was executed.
+   */
+  public void keepConnections() {
+    keepsConnections = true;
   }
 
   boolean hasBegun() {
     return begun;
   }
 
-  /** Blocks until no client request has arrived for one second, but for at most five seconds. */
-  public void awaitQuiet() throws InterruptedException {
-    long start = System.nanoTime();
-    while (System.nanoTime() - lastRequestNanos < QUIET_NANOS
-        && System.nanoTime() - start < LONGEST_NANOS) {
-      Thread.sleep(LOOK_AGAIN_MILLIS);
-    }
+  /** Counts the requests of clients since {@link #begin}. */
+  public long arrivals() {
+    return arrivals.get();
   }
 }

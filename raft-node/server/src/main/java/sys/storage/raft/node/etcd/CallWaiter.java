@@ -12,6 +12,7 @@ final class CallWaiter {
 
   private final Semaphore signals = new Semaphore(0);
   private volatile boolean cancelled;
+  private volatile boolean sentAway;
 
   private CallWaiter() {}
 
@@ -27,6 +28,12 @@ final class CallWaiter {
     signal();
   }
 
+  /** Makes {@link #await} fail, because the member stops. A call that need not wait finishes. */
+  void sendAway() {
+    sentAway = true;
+    signal();
+  }
+
   /** Ends the current or the next {@link #await}. Never blocks. */
   void signal() {
     signals.release();
@@ -35,6 +42,9 @@ final class CallWaiter {
   /** Waits for a signal. This and the following methods throw once the call has ended. */
   void await() throws InterruptedException {
     requireClient();
+    if (sentAway) {
+      throw EtcdErrors.stopped();
+    }
     signals.acquire();
     requireClient();
   }

@@ -17,6 +17,8 @@ import sys.storage.raft.node.admin.ClusterAlarms;
 import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.gateway.MonitoringEndpoints;
 import sys.storage.raft.node.http.ClientQuota;
+import sys.storage.raft.node.http.Drainable;
+import sys.storage.raft.node.http.StartupGate;
 import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.memory.MemoryAccount;
@@ -28,7 +30,7 @@ import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /** The port that speaks the protocol of etcd. */
-public final class EtcdPort implements AutoCloseable {
+public final class EtcdPort implements Drainable, AutoCloseable {
 
   /** The heap of an idle HTTP/2 connection, without TLS and with it. */
   private static final int CONNECTION_BYTES = 8 << 10;
@@ -38,12 +40,21 @@ public final class EtcdPort implements AutoCloseable {
   private static final long ANSWER_MILLIS = 1_000;
 
   private final int port;
+  private final EtcdServer server;
+  private final LockQueue locks;
   private final PortLifecycle lifecycle;
   private final EventLoopGroup threads;
   private final EtcdRequestRouter router;
 
   private EtcdPort(
-      int port, PortLifecycle lifecycle, EventLoopGroup threads, EtcdRequestRouter router) {
+      int port,
+      EtcdServer server,
+      LockQueue locks,
+      PortLifecycle lifecycle,
+      EventLoopGroup threads,
+      EtcdRequestRouter router) {
+    this.server = server;
+    this.locks = locks;
     this.port = port;
     this.lifecycle = lifecycle;
     this.threads = threads;
@@ -61,6 +72,7 @@ public final class EtcdPort implements AutoCloseable {
       PeerAddresses addresses,
       Store store,
       ClusterAlarms alarms,
+      StartupGate gate,
       CallRelay relay,
       Passwords passwords,
       ClientLog clientLog,
@@ -126,6 +138,7 @@ public final class EtcdPort implements AutoCloseable {
             address,
             threads,
             new EtcdServer.Api(services, callMetrics, clientLog, pages),
+            gate,
             account,
             quota,
             channels);
@@ -149,6 +162,8 @@ public final class EtcdPort implements AutoCloseable {
     try {
       return new EtcdPort(
           address.getPort(),
+          server,
+          queue,
           new PortLifecycle(node, server, binding, endStreams, server::failCalls),
           threads,
           router);
@@ -167,6 +182,22 @@ public final class EtcdPort implements AutoCloseable {
   /** Returns the port number. The port listens only while the node is a member of a cluster. */
   public int port() {
     return port;
+  }
+
+  /** Counts the connections and calls so far. */
+  public long arrivals() {
+    return server.arrivals();
+  }
+
+  @Override
+  public void sendClientsAway() {
+    server.sendClientsAway();
+    locks.sendWaitersAway();
+  }
+
+  @Override
+  public boolean isDrained() {
+    return server.isDrained();
   }
 
   /** Ends the streams, waits briefly for other responses to be sent, and closes the port. */

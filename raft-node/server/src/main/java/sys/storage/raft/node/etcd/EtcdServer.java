@@ -15,26 +15,28 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.nio.AbstractNioChannel;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.handler.codec.http2.DefaultHttp2GoAwayFrame;
-import io.netty.handler.codec.http2.Http2Error;
-import io.netty.handler.codec.http2.Http2FrameCodec;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import jdk.net.ExtendedSocketOptions;
 import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.gateway.Gateway;
 import sys.storage.raft.node.gateway.MonitoringEndpoints;
 import sys.storage.raft.node.http.ClientQuota;
+import sys.storage.raft.node.http.Drainable;
+import sys.storage.raft.node.http.StartupGate;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.rpc.ApiMethod;
 import sys.storage.raft.node.rpc.CallRegistry;
+import sys.storage.raft.node.rpc.GoAway;
 import sys.storage.raft.node.rpc.Http2Streams;
 import sys.storage.raft.node.rpc.SlowClients;
 
@@ -42,7 +44,7 @@ import sys.storage.raft.node.rpc.SlowClients;
  * Accepts the connections of the etcd port, and ends them at shutdown. The class extends gRPC's
  * {@link Server}, because the reflection service asks its server for the list of services.
  */
-final class EtcdServer extends Server {
+final class EtcdServer extends Server implements Drainable {
 
   private static final int PAGE_BYTES = 8 << 10;
 
@@ -69,6 +71,9 @@ final class EtcdServer extends Server {
   private final Gateway gateway;
   private final Http2Streams http2;
   private final ChannelGroup connections;
+  private final ConnectionDrain drain;
+  private final StartupGate gate;
+  private final AtomicLong accepted = new AtomicLong();
   private volatile Optional<Channel> listener = Optional.empty();
   private volatile boolean shutDown;
 
@@ -87,6 +92,7 @@ final class EtcdServer extends Server {
       InetSocketAddress address,
       EventLoopGroup loop,
       Api api,
+      StartupGate gate,
       MemoryAccount account,
       ClientQuota quota,
       Optional<OptionalTlsNegotiator> tls) {
@@ -106,6 +112,8 @@ final class EtcdServer extends Server {
     this.gateway = new Gateway(calls, methods, api.pages());
     this.http2 = new Http2Streams(calls, methods, gateway::serveStream);
     this.connections = new DefaultChannelGroup(loop.next());
+    this.drain = new ConnectionDrain(connections, calls, gateway);
+    this.gate = gate;
   }
 
   @Override
@@ -119,6 +127,7 @@ final class EtcdServer extends Server {
         new ServerBootstrap()
             .group(loop)
             .channel(NioServerSocketChannel.class)
+            .option(ChannelOption.AUTO_READ, false)
             .childOption(ChannelOption.SO_KEEPALIVE, true)
             .childOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), KEEPALIVE_SECONDS)
             .childOption(
@@ -141,6 +150,8 @@ final class EtcdServer extends Server {
           "cannot bind to %s: %s".formatted(address, bound.cause()), bound.cause());
     }
     listener = Optional.of(bound.channel());
+    // Until then, connections wait in the kernel, and gRPC clients use their other endpoints.
+    gate.whenOpen(() -> CallRegistry.onLoop(loop, () -> bound.channel().config().setAutoRead(true)));
     return this;
   }
 
@@ -153,6 +164,7 @@ final class EtcdServer extends Server {
     InetAddress host = remote.getAddress();
     var unused = connection.closeFuture().addListener(_ -> quota.giveBack(host));
     connections.add(connection);
+    accepted.incrementAndGet();
     Attributes client =
         Attributes.newBuilder()
             .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, remote)
@@ -171,6 +183,36 @@ final class EtcdServer extends Server {
     calls.slowClients().cutOffStalled();
   }
 
+  /** Counts the connections and calls so far. */
+  long arrivals() {
+    return accepted.get() + calls.started();
+  }
+
+  @Override
+  public void sendClientsAway() {
+    CallRegistry.onLoop(
+        loop,
+        () -> {
+          listener.ifPresent(EtcdServer::stopListening);
+          var unused =
+              loop.scheduleWithFixedDelay(
+                  drain::sweep, 0, ConnectionDrain.SWEEP_MILLIS, TimeUnit.MILLISECONDS);
+        });
+  }
+
+  @Override
+  public boolean isDrained() {
+    return drain.isDrained();
+  }
+
+  /** Accepts the connections that wait in the kernel, which would otherwise reset them. */
+  private static void stopListening(Channel listener) {
+    if (listener.isOpen() && listener.config().isAutoRead()) {
+      ((AbstractNioChannel) listener).unsafe().read();
+    }
+    var unused = listener.close();
+  }
+
   /** Fails all unanswered calls. Their requests may or may not have been executed. */
   void failCalls() {
     CallRegistry.onLoop(loop, () -> calls.failAll(EtcdErrors.stopped().getStatus()));
@@ -187,15 +229,14 @@ final class EtcdServer extends Server {
   }
 
   private static void goAway(Channel connection) {
-    if (connection.pipeline().get(Http2FrameCodec.class) != null) {
-      var notice =
-          new DefaultHttp2GoAwayFrame(Http2Error.NO_ERROR).setExtraStreamIds(Integer.MAX_VALUE);
-      var unused = connection.writeAndFlush(notice);
+    Optional<GoAway> http2 = GoAway.of(connection);
+    if (http2.isPresent()) {
+      http2.get().begin();
       Runnable close =
           () -> {
             var _ = connection.close();
           };
-      var unused2 = connection.eventLoop().schedule(close, GO_AWAY_MILLIS, TimeUnit.MILLISECONDS);
+      var unused = connection.eventLoop().schedule(close, GO_AWAY_MILLIS, TimeUnit.MILLISECONDS);
     } else if (connection.pipeline().get(ProtocolSwitch.class) != null) {
       SlowClients.disconnect(connection);
     }

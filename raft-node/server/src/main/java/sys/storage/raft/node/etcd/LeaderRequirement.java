@@ -6,9 +6,11 @@ import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.node.rpc.ApiCall;
 
 /**
@@ -26,6 +28,7 @@ final class LeaderRequirement implements ServerInterceptor {
   private final LocalMember self;
   private final Set<ApiCall> streams = ConcurrentHashMap.newKeySet();
   private long ledNanos = System.nanoTime();
+  private long ledTerm = Long.MAX_VALUE;
 
   LeaderRequirement(LocalMember self) {
     this.self = self;
@@ -35,7 +38,7 @@ final class LeaderRequirement implements ServerInterceptor {
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     if ("true".equals(headers.get(HAS_LEADER))) {
-      if (!self.knowsLeader()) {
+      if (!hasLeader()) {
         throw EtcdErrors.noLeader();
       }
       if (call.getMethodDescriptor().getType() != MethodType.UNARY) {
@@ -47,11 +50,30 @@ final class LeaderRequirement implements ServerInterceptor {
     return next.startCall(call, headers);
   }
 
-  /** Call this once a second, always on the same thread. */
+  /**
+   * A handover counts as having a leader, so that a call waits for its end. A new term shows such
+   * an election: because of pre-vote, a member that is cut off stays in its term.
+   */
+  private boolean hasLeader() {
+    Optional<CoreStatus> status = self.status();
+    if (status.isEmpty()) {
+      return false;
+    }
+    if (status.get().leader().isEmpty()) {
+      return status.get().term() > ledTerm && !isOverdue();
+    }
+    ledNanos = System.nanoTime();
+    ledTerm = status.get().term();
+    return true;
+  }
+
+  private boolean isOverdue() {
+    return System.nanoTime() - ledNanos > LEADERLESS_NANOS;
+  }
+
+  /** Call this once a second, on the port's event loop. */
   void tick() {
-    if (self.knowsLeader()) {
-      ledNanos = System.nanoTime();
-    } else if (System.nanoTime() - ledNanos > LEADERLESS_NANOS) {
+    if (!hasLeader() && isOverdue()) {
       streams.forEach(stream -> stream.fail(EtcdErrors.noLeader().getStatus()));
     }
   }

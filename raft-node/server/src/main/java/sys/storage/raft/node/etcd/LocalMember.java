@@ -1,5 +1,7 @@
 package sys.storage.raft.node.etcd;
 
+import java.util.Optional;
+import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.NodeView;
@@ -11,6 +13,10 @@ final class LocalMember {
 
   LocalMember(NodeView node) {
     this.node = node;
+  }
+
+  Optional<CoreStatus> status() {
+    return node.view().map(MemberView::status);
   }
 
   boolean knowsLeader() {

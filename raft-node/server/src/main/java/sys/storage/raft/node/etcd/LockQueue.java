@@ -1,6 +1,8 @@
 package sys.storage.raft.node.etcd;
 
 import com.google.protobuf.ByteString;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.node.etcd.QueueKeys.Entry;
@@ -19,6 +21,8 @@ final class LockQueue implements AutoCloseable {
   private final ReadableChanges state;
   private final QueueKeys keys;
   private final LocalMember self;
+  private final Set<CallWaiter> waiters = ConcurrentHashMap.newKeySet();
+  private volatile boolean leaving;
   private volatile boolean closed;
 
   LockQueue(ReadableChanges state, QueueKeys keys, LocalMember self) {
@@ -43,12 +47,27 @@ final class LockQueue implements AutoCloseable {
   Turn awaitTurn(ByteString name, long lease, ByteString value, CallWaiter waiter)
       throws InterruptedException {
     Entry entry = enter(name, keys.leaseFor(lease), value, waiter);
+    waiters.add(waiter);
+    if (leaving) {
+      waiter.sendAway();
+    }
     try {
       return new Turn(entry, awaitFirst(entry, waiter));
     } catch (RuntimeException failure) {
       leave(entry);
       throw failure;
+    } finally {
+      waiters.remove(waiter);
     }
+  }
+
+  /**
+   * Ends the waits, so that their clients ask another member. Each entry is removed before its
+   * client gets the error. A later removal would hit the entry that the client's next call uses.
+   */
+  void sendWaitersAway() {
+    leaving = true;
+    waiters.forEach(CallWaiter::sendAway);
   }
 
   private Entry enter(ByteString name, long lease, ByteString value, CallWaiter waiter)

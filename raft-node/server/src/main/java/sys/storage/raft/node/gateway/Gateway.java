@@ -75,6 +75,7 @@ public final class Gateway implements AutoCloseable {
   private final Routes routes;
   private final CallRegistry port;
   private final MonitoringEndpoints pages;
+  private volatile boolean leaving;
 
   /**
    * For each open connection, an action that closes the connection after its current requests are
@@ -222,6 +223,21 @@ public final class Gateway implements AutoCloseable {
             : new String[0];
     exchange.answer(
         GrpcHttpStatusMapper.of(status.getCode()), GatewayHttpExchange.JSON, text, more);
+  }
+
+  /** Sets {@code Connection: close} on further responses, and leaves idle connections open. */
+  public void sendClientsAway() {
+    leaving = true;
+  }
+
+  boolean isLeaving() {
+    return leaving;
+  }
+
+  /** Returns whether a connection has no HTTP/1.1 request in progress. Only for its event loop. */
+  public static boolean isIdle(Channel connection) {
+    var requests = connection.pipeline().get(HttpRequestAggregator.class);
+    return requests == null || requests.isIdle();
   }
 
   /** Closes each connection after its current requests are answered. */

@@ -25,6 +25,7 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import sys.storage.raft.node.memory.Payload;
 import sys.storage.raft.node.rpc.ByteSource;
@@ -68,6 +69,7 @@ final class GatewayHttpExchange {
       };
 
   private final ChannelHandlerContext context;
+  private final BooleanSupplier isLast;
   private final Runnable whenAnswered;
   private final HttpRequest head;
   private final CallMemory memory;
@@ -81,6 +83,7 @@ final class GatewayHttpExchange {
    *
    * @param context the context to which the response is written
    * @param client the client's attributes, in the form that gRPC calls expect
+   * @param isLast whether the response closes an HTTP/1.1 connection
    * @param whenAnswered runs on the connection's event loop after the response has been sent
    */
   GatewayHttpExchange(
@@ -88,7 +91,9 @@ final class GatewayHttpExchange {
       CallRegistry port,
       HttpRequest head,
       Attributes client,
+      BooleanSupplier isLast,
       Runnable whenAnswered) {
+    this.isLast = isLast;
     this.context = context;
     this.whenAnswered = whenAnswered;
     this.head = head;
@@ -246,6 +251,9 @@ final class GatewayHttpExchange {
         .set(
             HttpHeaderNames.DATE,
             DateTimeFormatter.RFC_1123_DATE_TIME.format(ZonedDateTime.now(ZoneOffset.UTC)));
+    if (isLast.getAsBoolean()) {
+      HttpUtil.setKeepAlive(answer, false);
+    }
     type.ifPresent(it -> headers.set(HttpHeaderNames.CONTENT_TYPE, it));
     for (int i = 0; i < more.length; i += 2) {
       headers.set(more[i], more[i + 1]);

@@ -113,10 +113,13 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
     later.clear();
   }
 
+  boolean isIdle() {
+    return coming.isEmpty() && unanswered.isEmpty();
+  }
+
   private void look(ChannelHandlerContext context) {
     long idle = System.nanoTime() - idleSinceNanos;
-    boolean waits = coming.isEmpty() && unanswered.isEmpty();
-    if (waits ? idle > IDLE_NANOS : coming.filter(Coming::isTooSlow).isPresent()) {
+    if (isIdle() ? idle > IDLE_NANOS : coming.filter(Coming::isTooSlow).isPresent()) {
       var unused = context.close();
     }
   }
@@ -219,7 +222,7 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
   }
 
   private GatewayHttpExchange beginExchange(ChannelHandlerContext context, HttpRequest head) {
-    var exchange = new GatewayHttpExchange(context, port, head, client, () -> endExchange(context));
+    var exchange = new GatewayHttpExchange(context, port, head, client, gateway::isLeaving, () -> endExchange(context));
     unanswered = Optional.of(exchange);
     return exchange;
   }

@@ -14,6 +14,7 @@ import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import sys.storage.raft.node.http.ClientQuota;
+import sys.storage.raft.node.http.Drainable;
 import sys.storage.raft.node.http.ProblemRenderer;
 import sys.storage.raft.node.http.RequestLog;
 import sys.storage.raft.node.member.UncaughtErrors;
@@ -29,7 +30,7 @@ import sys.storage.raft.node.tls.PortTls;
  * TlsRequirementHandler}, {@link FastPathHandler} and {@link RegularPathHandler}, in this order.
  * The second and the third are optional.
  */
-public final class HttpPort implements AutoCloseable {
+public final class HttpPort implements Drainable, AutoCloseable {
 
   /** The accept queue is long because many clients reconnect at once when a node restarts. */
   private static final int ACCEPT_QUEUE = 1_024;
@@ -58,6 +59,7 @@ public final class HttpPort implements AutoCloseable {
   private static final Duration ANSWER_TIME = Duration.ofMillis(300);
   private static final long LOOK_AGAIN_MILLIS = 5;
 
+  private final int port;
   private final Javalin javalin;
   private final RequestIntakeHandler gate;
 
@@ -72,6 +74,7 @@ public final class HttpPort implements AutoCloseable {
   private HttpPort(Javalin javalin, RequestIntakeHandler gate) {
     this.javalin = javalin;
     this.gate = gate;
+    this.port = javalin.port();
   }
 
   /**
@@ -207,12 +210,23 @@ public final class HttpPort implements AutoCloseable {
 
   /** Returns the port that is actually bound. */
   public int port() {
-    return javalin.port();
+    return port;
+  }
+
+  @Override
+  public void sendClientsAway() {
+    ((InlineWebSocketConnector) javalin.jettyServer().server().getConnectors()[0]).stopListening();
+    gate.closeConnections();
+  }
+
+  @Override
+  public boolean isDrained() {
+    return gate.inHand() == 0;
   }
 
   /** Waits briefly for pending responses to be sent, then closes the port. */
   @Override
-  public void close() {
+  public synchronized void close() {
     awaitIdle();
     javalin.stop();
   }

@@ -38,4 +38,15 @@ final class InlineWebSocketConnector extends ServerConnector {
     endPoint.setIdleTimeout(getIdleTimeout());
     return endPoint;
   }
+
+  /** Leaves the open connections as they are, whereas Jetty's own shutdown would time them out. */
+  void stopListening() {
+    setAccepting(false);
+    close();
+  }
+
+  @Override
+  protected boolean handleAcceptFailure(Throwable failure) {
+    return isAccepting() && super.handleAcceptFailure(failure);
+  }
 }

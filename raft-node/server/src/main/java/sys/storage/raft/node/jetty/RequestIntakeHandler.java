@@ -46,6 +46,7 @@ final class RequestIntakeHandler extends Handler.Wrapper {
   private final ConnectionLimiter connections;
   private final MinimumDataRateEnforcer rate;
   private final AtomicInteger inHand = new AtomicInteger();
+  private volatile boolean closesConnections;
 
   RequestIntakeHandler(
       HttpPort.PortMemory memory, ConnectionLimiter connections, MinimumDataRateEnforcer rate) {
@@ -57,6 +58,11 @@ final class RequestIntakeHandler extends Handler.Wrapper {
   /** Returns the number of requests whose responses have not been fully sent. */
   int inHand() {
     return inHand.get();
+  }
+
+  /** Makes each further request the last one of its connection. */
+  void closeConnections() {
+    closesConnections = true;
   }
 
   @Override
@@ -72,6 +78,9 @@ final class RequestIntakeHandler extends Handler.Wrapper {
     if (RequestTraits.isWebSocket(request)) {
       passOn(request, response, callback);
       return true;
+    }
+    if (closesConnections) {
+      response.getHeaders().put(HttpHeader.CONNECTION, HttpHeaderValue.CLOSE);
     }
     Reservation charge = memory.account().newReservation(memory.exchanges());
     int bytes =

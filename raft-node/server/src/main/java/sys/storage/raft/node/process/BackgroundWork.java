@@ -7,6 +7,7 @@ import sys.storage.raft.node.admin.PeriodicCheck;
 import sys.storage.raft.node.admin.SplitRestoreDetector;
 import sys.storage.raft.node.admin.StateDivergenceDetector;
 import sys.storage.raft.node.adminapi.PeerAdminClient;
+import sys.storage.raft.node.http.StartupGate;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.SnapshotScrubber;
@@ -18,6 +19,7 @@ final class BackgroundWork implements AutoCloseable {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
   private final Engine engine;
+  private final CatchUp catchUp;
   private final ClusterAlarms alarms;
   private final List<PeriodicCheck> checks;
   private final UnsafeModeWarningLogger warning;
@@ -29,6 +31,7 @@ final class BackgroundWork implements AutoCloseable {
     MemberOptions options = engine.options;
     PeerAdminClient reports = engine.reports;
     alarms = new ClusterAlarms(node, reports, split);
+    catchUp = CatchUp.start(engine.store, options.core().electionTimeoutNanos());
     engine.standby.start();
     engine.levels.start();
     checks =
@@ -47,12 +50,17 @@ final class BackgroundWork implements AutoCloseable {
     warning = UnsafeModeWarningLogger.start(options.safetyMode());
   }
 
+  StartupGate gate() {
+    return catchUp.gate();
+  }
+
   ClusterAlarms alarms() {
     return alarms;
   }
 
   @Override
   public void close() {
+    catchUp.close();
     engine.levels.close();
     checks.forEach(PeriodicCheck::close);
     engine.standby.close();

@@ -3,7 +3,6 @@ package sys.storage.raft.node.process;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
-import sys.storage.raft.node.admin.ClusterAlarms;
 import sys.storage.raft.node.api.ApiPort;
 import sys.storage.raft.node.api.ShutdownDrain;
 import sys.storage.raft.node.clientlog.ClientLog;
@@ -35,7 +34,7 @@ record ClientPorts(ApiPort api, Optional<EtcdPort> etcd, ShutdownDrain drain)
       NodeSettings settings,
       Optional<NodeTls> tls,
       Engine engine,
-      ClusterAlarms alarms,
+      BackgroundWork background,
       MemberFeed feed,
       PortBinding etcdBinding)
       throws IOException {
@@ -55,6 +54,7 @@ record ClientPorts(ApiPort api, Optional<EtcdPort> etcd, ShutdownDrain drain)
             engine.metrics,
             engine.account,
             feed,
+            background.gate(),
             drain,
             settings.readReplica,
             settings.connectionsPerClient,
@@ -68,7 +68,8 @@ record ClientPorts(ApiPort api, Optional<EtcdPort> etcd, ShutdownDrain drain)
                     engine.state(),
                     engine.addresses,
                     engine.store,
-                    alarms,
+                    background.alarms(),
+                    background.gate(),
                     new GrpcLeaderForwarder(engine.store, engine.addresses, tls),
                     passwords,
                     clientLog,
@@ -78,6 +79,11 @@ record ClientPorts(ApiPort api, Optional<EtcdPort> etcd, ShutdownDrain drain)
                     settings.connectionsPerClient,
                     etcdBinding));
     return new ClientPorts(api, etcd, drain);
+  }
+
+  /** Returns a number that grows while clients use a departing member. */
+  long arrivals() {
+    return drain.arrivals() + etcd.map(EtcdPort::arrivals).orElse(0L);
   }
 
   @Override

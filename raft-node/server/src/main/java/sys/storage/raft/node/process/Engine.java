@@ -34,9 +34,9 @@ import sys.storage.raft.node.standby.MemberClusterAccess;
 import sys.storage.raft.node.standby.StandbyFiles;
 import sys.storage.raft.node.standbylink.StandbyLink;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.state.history.HistoryPins;
 import sys.storage.raft.node.state.history.HistoryRetention;
+import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.state.settings.MemoryLimit;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.MemoryMetrics;
@@ -182,7 +182,7 @@ final class Engine implements AutoCloseable {
   }
 
   /** Stops the member, which fails the requests that still wait for it. */
-  void stop() throws IOException {
+  void stop() {
     node.stop();
   }
 

@@ -25,7 +25,7 @@ import sys.storage.raft.node.transport.PeerTransport;
 /**
  * A member's process. Its parts start in this order, and each uses only those before it: {@link
  * Credentials}, {@link Engine}, {@link BackgroundWork}, {@link InternalPorts}, {@link ClientPorts}.
- * {@link #close} states the order in which they stop.
+ * A planned stop begins with a {@link Departure}, and {@link #close} stops what is left.
  */
 public final class NodeProcess implements AutoCloseable {
 
@@ -116,7 +116,7 @@ public final class NodeProcess implements AutoCloseable {
     var background = new BackgroundWork(engine, split);
     ClusterAlarms alarms = background.alarms();
     var internal = InternalPorts.open(settings, credentials, engine, alarms, view);
-    var clients = ClientPorts.open(settings, credentials.tls(), engine, alarms, feed, etcdBinding);
+    var clients = ClientPorts.open(settings, credentials.tls(), engine, background, feed, etcdBinding);
     return new NodeProcess(credentials, engine, background, internal, clients);
   }
 
@@ -154,18 +154,15 @@ public final class NodeProcess implements AutoCloseable {
     return internal.admin().port();
   }
 
-  /**
-   * Gives clients time to move to other members before shutdown. The member reports not ready and
-   * transfers leadership, but still answers the requests that arrive. The wait is bounded.
-   */
+  /** Takes only the first step of {@link #depart}, after which the member still serves. */
+  public void announceDeparture() {
+    new Departure(engine, internal, clients).announce();
+  }
+
+  /** Moves all clients to other members, so that {@link #close} fails no request. */
   public void depart() {
-    clients.drain().begin();
-    handOver();
-    if (engine.node.member().isEmpty()) {
-      return; // A process outside any cluster has no clients to drain.
-    }
     try {
-      clients.drain().awaitQuiet();
+      new Departure(engine, internal, clients).run();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -177,7 +174,8 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   /**
-   * Stops the member, and closes the ports after the last responses have been sent.
+   * Stops at once. The member stops before the ports, so that each request that still waits for it
+   * gets an error instead of a broken connection.
    *
    * @throws IOException when the files cannot be closed
    */

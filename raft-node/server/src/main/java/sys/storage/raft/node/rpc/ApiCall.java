@@ -100,6 +100,11 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
     return (InetSocketAddress) Objects.requireNonNull(client.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
   }
 
+  /** Returns whether the client may send further requests. Only for the call's event loop. */
+  public final boolean expectsRequests() {
+    return !halfClosed && !getMethodDescriptor().getType().clientSendsOneMessage();
+  }
+
   /** Names the call's authenticated user for the log. */
   public final void identify(String user) {
     logEntry.identify(user);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.memory.MemoryAccount;
@@ -22,6 +23,7 @@ public final class CallRegistry {
   private final Context root;
   private final SlowClients slowClients;
   private final Set<ApiCall> open = new HashSet<>();
+  private final AtomicLong started = new AtomicLong();
 
   /**
    * @param tracers notified of each call
@@ -68,6 +70,16 @@ public final class CallRegistry {
 
   void add(ApiCall call) {
     open.add(call);
+    started.lazySet(started.get() + 1);
+  }
+
+  /** Counts the calls so far. Any thread may ask. */
+  public long started() {
+    return started.get();
+  }
+
+  public List<ApiCall> inProgress() {
+    return List.copyOf(open);
   }
 
   void remove(ApiCall call) {
@@ -79,7 +91,7 @@ public final class CallRegistry {
    * cancelled, and etcd clients retry cancelled calls, even writes.
    */
   public void failAll(Status status) {
-    List.copyOf(open).forEach(call -> call.fail(status));
+    inProgress().forEach(call -> call.fail(status));
   }
 
   /** Runs a task on an event loop, or drops the task if the port has closed. */

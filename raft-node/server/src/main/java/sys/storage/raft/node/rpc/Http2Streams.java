@@ -102,6 +102,7 @@ public final class Http2Streams {
             codec,
             new FlushConsolidationHandler(FLUSHES_PER_WRITE, true),
             new Http2MultiplexHandler(new Streams(client)),
+            new GoAway(connection, codec),
             new ConnectionErrors());
     var unused =
         connection.writeAndFlush(new DefaultHttp2WindowUpdateFrame(CONNECTION_WINDOW_BYTES));

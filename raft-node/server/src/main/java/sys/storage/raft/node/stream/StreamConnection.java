@@ -10,10 +10,13 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import org.eclipse.jetty.websocket.api.Callback;
 import org.eclipse.jetty.websocket.api.Session;
 import sys.storage.raft.client.Consistency;
 import sys.storage.raft.client.settings.FeatureLevel;
+import sys.storage.raft.client.stream.StreamCodec;
 import sys.storage.raft.client.stream.StreamRecord;
 import sys.storage.raft.client.stream.StreamReply;
 import sys.storage.raft.client.stream.StreamReply.Status;
@@ -65,6 +68,12 @@ final class StreamConnection {
   /** The heap for the objects of an operation in progress. */
   private static final int OPERATION_BYTES = 256;
 
+  /** How long a client has to act on the refusals of a stopping member. */
+  private static final long REFUSING_MILLIS = 250;
+
+  private static final long LOOK_MILLIS = 10;
+
+  private static final String STOPPING = "the member is shutting down: try another member";
   private static final byte[] NOTHING = new byte[0];
 
   private final NodeView node;
@@ -83,6 +92,14 @@ final class StreamConnection {
 
   private final SharedThread reads = new SharedThread();
   private final StreamReplyWriter answers;
+  private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.SERVING);
+
+  private enum Phase {
+    SERVING,
+    REFUSING,
+    /** The close frame refuses further requests. Replies would keep the stream busy forever. */
+    CLOSING
+  }
 
   /** A request in progress, with the memory that it holds until its reply is written. */
   private record PendingRequest(
@@ -177,7 +194,35 @@ final class StreamConnection {
         taken);
   }
 
+  /** Refuses further requests, and closes the stream once the others have their replies. */
+  void sendAway() {
+    if (phase.compareAndSet(Phase.SERVING, Phase.REFUSING)) {
+      Thread.ofVirtual().name("stream").start(this::closeWhenAnswered);
+    }
+  }
+
+  private void closeWhenAnswered() {
+    try {
+      Thread.sleep(REFUSING_MILLIS);
+      phase.set(Phase.CLOSING);
+      while (session.isOpen() && (window.availablePermits() < WINDOW || !answers.isIdle())) {
+        Thread.sleep(LOOK_MILLIS);
+      }
+      session.close(StreamCodec.SENT_AWAY, STOPPING, Callback.NOOP);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
   private void start(PendingRequest asked, StreamRequest request) {
+    switch (phase.get()) {
+      case SERVING -> execute(asked, request);
+      case REFUSING -> error(asked, Status.NO_LEADER, STOPPING);
+      case CLOSING -> free(asked);
+    }
+  }
+
+  private void execute(PendingRequest asked, StreamRequest request) {
     Optional<MemberView> member = node.view();
     if (member.isEmpty()) {
       error(asked, Status.NO_LEADER, node.self().name() + " belongs to no cluster yet");
@@ -406,11 +451,11 @@ final class StreamConnection {
     if (cost.isSlowOrLarge()) {
       clientLog.expensive(clientAddress, cost, () -> describe(asked, reply));
     }
-    answers.add(
-        reply,
-        () -> {
-          asked.memory().giveBack();
-          window.release();
-        });
+    answers.add(reply, () -> free(asked));
+  }
+
+  private void free(PendingRequest asked) {
+    asked.memory().giveBack();
+    window.release();
   }
 }

@@ -74,6 +74,13 @@ final class StreamReplyWriter {
             : new Small(reply, left));
   }
 
+  /** Returns whether every reply has been written or discarded. */
+  boolean isIdle() {
+    synchronized (lock) {
+      return !sending && spooledBytes == 0;
+    }
+  }
+
   /** Blocks while the client is far behind with reading large replies. */
   void awaitRoom() {
     synchronized (lock) {
@@ -93,10 +100,10 @@ final class StreamReplyWriter {
     reads.leave(); // The spool may write to a file.
     try {
       Payload frame = account.hold(StreamCodec.encodeReplies(List.of(reply)).array(), 0);
-      left.run();
       synchronized (lock) {
         spooledBytes += frame.size();
       }
+      left.run();
       return new Large(frame);
     } catch (MemoryExhaustedException e) {
       byte[] text = String.valueOf(e.getMessage()).getBytes(StandardCharsets.UTF_8);

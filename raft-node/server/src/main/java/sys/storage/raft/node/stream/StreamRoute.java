@@ -2,15 +2,19 @@ package sys.storage.raft.node.stream;
 
 import io.javalin.config.JavalinConfig;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.ee10.websocket.server.JettyServerUpgradeRequest;
 import org.eclipse.jetty.ee10.websocket.server.JettyWebSocketServerContainer;
 import org.eclipse.jetty.ee10.websocket.server.config.JettyWebSocketServletContainerInitializer;
 import sys.storage.raft.client.stream.StreamCodec;
 import sys.storage.raft.node.clientlog.ClientLog;
+import sys.storage.raft.node.http.Drainable;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.RequestAuth;
 import sys.storage.raft.node.http.RequestLogin;
+import sys.storage.raft.node.http.StartupGate;
 import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.problem.ProblemException;
@@ -24,7 +28,7 @@ import sys.storage.raft.node.transport.PeerAddresses;
  * StreamCodec} defines the format. A follower replies with the leader's address, unless the client
  * has asked for {@link StreamCodec#FORWARDING}.
  */
-public final class StreamRoute {
+public final class StreamRoute implements Drainable {
 
   private static final String PATH = HttpRoute.STREAM.path();
   private static final Duration IDLE = Duration.ofMinutes(5);
@@ -37,6 +41,9 @@ public final class StreamRoute {
   private final RequestAuth users;
   private final StreamMetrics metrics;
   private final ClientLog clientLog;
+  private final StartupGate gate;
+  private final Set<StreamConnection> open = ConcurrentHashMap.newKeySet();
+  private volatile boolean leaving;
 
   public StreamRoute(
       NodeView node,
@@ -45,6 +52,7 @@ public final class StreamRoute {
       PeerAddresses addresses,
       MemoryAccount memory,
       RequestAuth users,
+      StartupGate gate,
       StreamMetrics metrics,
       ClientLog clientLog) {
     this.node = node;
@@ -52,6 +60,7 @@ public final class StreamRoute {
     this.forwarding = forwarding;
     this.addresses = addresses;
     this.memory = memory;
+    this.gate = gate;
     this.users = users;
     this.metrics = metrics;
     this.clientLog = clientLog;
@@ -79,7 +88,11 @@ public final class StreamRoute {
         (request, response) -> {
           StreamAuthenticator user;
           try {
+            gate.pass();
             user = new StreamAuthenticator(state, login(request));
+          } catch (ProblemException starting) {
+            response.sendError(starting.problem().status(), starting.problem().detail());
+            return null;
           } catch (EtcdFailure wrong) {
             response.sendError(
                 wrong.reason() == EtcdFailure.Reason.TOO_MANY_LOGINS ? 503 : 401,
@@ -96,11 +109,31 @@ public final class StreamRoute {
           }
           return new StreamWebSocketListener(
               session ->
-                  new StreamConnection(
-                      node, state, router, addresses, memory, user, metrics, clientLog, session),
+                  opened(new StreamConnection(
+                      node, state, router, addresses, memory, user, metrics, clientLog, session)),
+              open::remove,
               memory,
               metrics);
         });
+  }
+
+  private StreamConnection opened(StreamConnection connection) {
+    open.add(connection);
+    if (leaving) {
+      connection.sendAway();
+    }
+    return connection;
+  }
+
+  @Override
+  public void sendClientsAway() {
+    leaving = true;
+    open.forEach(StreamConnection::sendAway);
+  }
+
+  @Override
+  public boolean isDrained() {
+    return open.isEmpty();
   }
 
   /**

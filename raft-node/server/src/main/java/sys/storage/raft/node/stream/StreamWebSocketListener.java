@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.eclipse.jetty.util.thread.Invocable;
 import org.eclipse.jetty.websocket.api.Callback;
@@ -40,6 +41,7 @@ public final class StreamWebSocketListener implements Session.Listener {
   private static final int SESSION_BYTES = 4 << 10;
 
   private final Function<Session, StreamConnection> opener;
+  private final Consumer<StreamConnection> whenClosed;
   private final MemoryAccount memory;
   private final StreamMetrics metrics;
   private final WebSocketSpool inbox;
@@ -51,7 +53,10 @@ public final class StreamWebSocketListener implements Session.Listener {
   private record Open(Session session, StreamConnection connection) {}
 
   StreamWebSocketListener(
-      Function<Session, StreamConnection> opener, MemoryAccount memory, StreamMetrics metrics) {
+      Function<Session, StreamConnection> opener,
+      Consumer<StreamConnection> whenClosed,
+      MemoryAccount memory, StreamMetrics metrics) {
+    this.whenClosed = whenClosed;
     this.opener = opener;
     this.memory = memory;
     this.charge = memory.newReservation(Share.CONNECTIONS);
@@ -193,6 +198,7 @@ public final class StreamWebSocketListener implements Session.Listener {
   @Override
   public void onWebSocketClose(int code, String reason, Callback callback) {
     open.ifPresent(_ -> metrics.closed());
+    open.map(Open::connection).ifPresent(whenClosed);
     open = Optional.empty();
     inbox.close();
     charge.close();

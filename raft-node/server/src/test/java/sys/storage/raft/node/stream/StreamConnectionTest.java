@@ -153,7 +153,7 @@ class StreamConnectionTest {
     try (RaftNode node = blankNode(directory)) {
       var socket =
           new StreamWebSocketListener(
-              _ -> connection(node), account, new StreamMetrics(new SimpleMeterRegistry()));
+              _ -> connection(node), _ -> {}, account, new StreamMetrics(new SimpleMeterRegistry()));
       socket.onWebSocketOpen(session);
       mayDemand.set(false);
 
