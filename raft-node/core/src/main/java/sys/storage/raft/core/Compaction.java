@@ -6,7 +6,8 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 /**
  * Decides how many entries the log keeps from before a snapshot. The log keeps a fixed tail. It
  * keeps a bounded number of additional entries for an active peer that needs them, because entries
- * are cheaper to send than a snapshot. The log keeps fewer entries when the volume is low on space.
+ * are cheaper to send than a snapshot. It keeps all entries for a peer that is catching up from a
+ * snapshot. The log keeps fewer entries when the volume is low on space.
  * A peer that needs dropped entries receives the snapshot.
  */
 final class Compaction {
@@ -16,7 +17,7 @@ final class Compaction {
 
   /**
    * A slow peer may also lag by one entry per this many bytes of the snapshot. Large snapshots are
-   * far apart, and a peer that is receiving one must not need the next one too.
+   * far apart, and expensive to send.
    */
   private static final int SNAPSHOT_BYTES_PER_ENTRY = 1 << 10;
 
@@ -58,6 +59,9 @@ final class Compaction {
         Math.max(PATIENCE * trailing, snapshot.sizeBytes() / SNAPSHOT_BYTES_PER_ENTRY);
     long upTo =
         Math.max(Math.min(snapshot.index() - trailing, needed), snapshot.index() - longestTail);
+    if (leader.isPresent()) {
+      upTo = Math.min(upTo, leader.get().replication().keptForCatchUps());
+    }
     if (upTo >= node.log.firstIndex()) {
       node.log.compactTo(upTo);
       node.turn.compact(node.log.firstIndex() - 1);

@@ -2,6 +2,7 @@ package sys.storage.raft.core;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
@@ -43,7 +44,7 @@ public record CoreStatus(
   /** Whether this leader sends a snapshot, or the older part of its log to a learner. */
   public boolean sendsFromDisk() {
     for (PeerStatus peer : peers) {
-      if (peer.active()
+      if ((peer.active() || peer.keptAfter().isPresent())
           && (peer.replication() == Replication.SNAPSHOT
               || (!peer.caughtUp() && !configuration.isVoter(peer.member())))) {
         return true;
@@ -65,6 +66,8 @@ public record CoreStatus(
    * @param active heard from within the last election timeout
    * @param caughtUp active, and within the promotion lag: ready to become a voter
    * @param nanosSinceContact since the last message from the peer; -1 when there was none
+   * @param keptAfter the index after which the log is kept, while the peer catches up from a
+   *     snapshot. During the transfer, this is the snapshot's index
    */
   public record PeerStatus(
       MemberId member,
@@ -73,5 +76,14 @@ public record CoreStatus(
       long commitIndex,
       boolean active,
       boolean caughtUp,
-      long nanosSinceContact) {}
+      long nanosSinceContact,
+      OptionalLong keptAfter,
+      Optional<Transfer> transfer) {}
+
+  /**
+   * A snapshot on its way to a peer.
+   *
+   * @param attempt 1, unless the peer had to start over with another snapshot
+   */
+  public record Transfer(long bytes, long totalBytes, long bytesPerSecond, int attempt) {}
 }

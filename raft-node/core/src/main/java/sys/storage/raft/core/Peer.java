@@ -2,6 +2,7 @@ package sys.storage.raft.core;
 
 import java.util.Optional;
 import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raft.core.replication.CatchUp;
 import sys.storage.raft.core.replication.Progress;
 import sys.storage.raft.core.replication.SnapshotTransfer;
 
@@ -10,6 +11,7 @@ final class Peer {
 
   final MemberId member;
   final Progress progress;
+  final CatchUp catchUp;
   Optional<SnapshotTransfer> transfer = Optional.empty();
 
   /** A commit index that the last heartbeat omitted because the peer lacked entries; 0 if none. */
@@ -21,9 +23,42 @@ final class Peer {
   /** When the peer first acknowledged the last entry that it holds. */
   long matchedNanos;
 
-  Peer(MemberId member, Progress progress) {
+  /** The latest round of heartbeats that was sent to the peer. */
+  long sentRound;
+
+  long sentRoundNanos;
+
+  /** The value of {@link #sentRound} when the last chunk or entry was sent. */
+  private long roundBeforeData;
+
+  /** The leader's last index when it began to replicate to the peer. */
+  final long initialLastIndex;
+
+  /** Whether the entries up to {@link #initialLastIndex} that the peer lacked were large. */
+  boolean largeBacklog;
+
+  Peer(MemberId member, Progress progress, CatchUp catchUp) {
     this.member = member;
     this.progress = progress;
+    this.catchUp = catchUp;
+    this.initialLastIndex = progress.next() - 1;
+  }
+
+  void dataSent() {
+    roundBeforeData = sentRound;
+  }
+
+  /**
+   * Whether a chunk or an entry may still be on its way. A link keeps the order of messages, so the
+   * answer to a later heartbeat shows that the data has arrived or is lost.
+   */
+  boolean hasDataOnTheLink() {
+    return progress.acknowledgedRound() <= roundBeforeData;
+  }
+
+  /** The index after which the peer needs the log. */
+  long needsLogAfter() {
+    return transfer.isPresent() ? transfer.get().snapshot().index() : progress.match();
   }
 
   /**

@@ -3,6 +3,7 @@ package sys.storage.raft.core;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
@@ -11,6 +12,7 @@ import sys.storage.raft.core.log.RaftLog;
 import sys.storage.raft.core.log.SnapshotReader;
 import sys.storage.raft.core.message.Message;
 import sys.storage.raft.core.quorum.Quorum;
+import sys.storage.raft.core.replication.CatchUp;
 import sys.storage.raft.core.replication.Progress;
 
 /** Replicates the log to the other members, and counts their acknowledgements. */
@@ -18,6 +20,12 @@ final class Replication {
 
   /** The round number of a heartbeat that confirms no read. Real rounds start at 1. */
   private static final long NO_ROUND = 0;
+
+  /** A probe is repeated until it is answered, so a larger one goes without its entries. */
+  private static final int MAX_PROBE_BYTES = 4 << 10;
+
+  private static final int LARGE_APPEND_BYTES = 64 << 10;
+  private static final int MAX_UNANSWERED_ROUNDS = 256;
 
   private final Node node;
   private final Safeguard safeguard;
@@ -58,7 +66,8 @@ final class Replication {
         new Progress(
             node.log.lastIndex(),
             node.options.maxInflightMessages(),
-            node.options.maxInflightBytes()));
+            node.options.maxInflightBytes()),
+        new CatchUp(node.options.electionTimeoutNanos()));
   }
 
   // Responses from peers.
@@ -94,8 +103,13 @@ final class Replication {
     }
     if (match > peer.progress.match()) {
       peer.matchedNanos = node.now();
+      peer.catchUp.moved(node.now());
     }
     peer.progress.accepted(match, node.now());
+    if (match >= node.snapshot().index()
+        && node.log.lastIndex() - match <= node.options.trailingEntries() / 2) {
+      peer.catchUp.end(); // The log's usual tail covers the peer from here on.
+    }
     if (node.tracer.isOn() && !node.configuration().isVoter(peer.member) && isCaughtUp(peer)) {
       node.tracer.step("CatchUp", peer.member);
     }
@@ -118,6 +132,9 @@ final class Replication {
               peer.progress.confirmed(
                   response.readRound(), response.commit(), response.promisedNanos());
               peer.progress.resumeProbe();
+              if (!peer.hasDataOnTheLink()) {
+                peer.catchUp.linkIdle(node.now());
+              }
               // Without this an idle cluster would never notice a lost append (braft #292).
               boolean stuck =
                   peer.progress.isStuck(
@@ -142,7 +159,11 @@ final class Replication {
 
   void onUnreachable(MemberId member) {
     Peer peer = peers.get(member);
-    if (peer != null && peer.progress.state() == Progress.State.REPLICATE) {
+    if (peer == null) {
+      return;
+    }
+    peer.catchUp.linkIdle(node.now());
+    if (peer.progress.state() == Progress.State.REPLICATE) {
       peer.progress.becomeProbe();
       peer.progress.pauseProbe(); // until a heartbeat comes through
     }
@@ -152,9 +173,23 @@ final class Replication {
 
   void sendHeartbeats(long readRound) {
     for (Peer peer : peers.values()) {
+      if (skipsRound(peer, readRound)) {
+        continue;
+      }
       sendHeartbeat(peer, readRound);
+      peer.sentRound = readRound;
+      peer.sentRoundNanos = node.now();
       peer.unheardCommit = peer.progress.match() < node.commit() ? node.commit() : 0;
     }
+  }
+
+  /**
+   * Reads can start thousands of rounds per second. Behind a large message on a slow link, their
+   * heartbeats would overflow the link's queue, and data would be dropped with them.
+   */
+  private boolean skipsRound(Peer peer, long round) {
+    return round - peer.progress.acknowledgedRound() > MAX_UNANSWERED_ROUNDS
+        && node.now() - peer.sentRoundNanos < heartbeatIntervalNanos() / 4;
   }
 
   /**
@@ -237,11 +272,17 @@ final class Replication {
     for (Entry entry : entries) {
       bytes += entry.size();
     }
+    if (bytes > MAX_PROBE_BYTES && peer.progress.state() == Progress.State.PROBE) {
+      sendAppend(peer, List.of());
+      return;
+    }
     node.turn.send(
         new Message.AppendRequest(
             node.to(peer.member), previous, node.log.termAt(previous), node.commit(), entries));
     if (!entries.isEmpty()) {
       peer.unheardCommit = 0;
+      peer.dataSent();
+      peer.largeBacklog |= bytes > LARGE_APPEND_BYTES && previous < peer.initialLastIndex;
     }
     peer.toldCommit = Math.min(previous + entries.size(), node.commit());
     peer.progress.sent(previous + entries.size(), bytes, node.now());
@@ -330,11 +371,12 @@ final class Replication {
   /**
    * Whether the peer may become a voter: it is active, and its durable log is nearly complete. It
    * must also have accepted an append, because in a short log even an empty peer is within the
-   * limit.
+   * limit. A few large entries are within the limit too, but may need minutes on a slow link.
    */
   boolean isCaughtUp(Peer peer) {
     return isActive(peer)
         && peer.progress.state() == Progress.State.REPLICATE
+        && (!peer.largeBacklog || peer.progress.match() >= peer.initialLastIndex)
         && peer.progress.match() >= node.log.lastIndex() - node.options.promotionLagEntries();
   }
 
@@ -361,13 +403,22 @@ final class Replication {
   long slowestActiveMatch() {
     return peers.values().stream()
         .filter(this::isActive)
-        .mapToLong(
-            peer ->
-                peer.transfer.isPresent()
-                    ? peer.transfer.get().snapshot().index()
-                    : peer.progress.match())
+        .mapToLong(Peer::needsLogAfter)
         .min()
         .orElse(Long.MAX_VALUE);
+  }
+
+  /** The index after which the log is kept for peers that catch up from a snapshot. */
+  long keptForCatchUps() {
+    return peers.values().stream()
+        .filter(this::keepsLogFor)
+        .mapToLong(Peer::needsLogAfter)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  private boolean keepsLogFor(Peer peer) {
+    return peer.catchUp.isMoving() && peer.needsLogAfter() + 1 >= node.log.firstIndex();
   }
 
   List<CoreStatus.PeerStatus> status() {
@@ -387,6 +438,14 @@ final class Replication {
         progress.knownCommit(),
         isActive(peer),
         isCaughtUp(peer),
-        progress.contactNanos() == 0 ? -1 : node.now() - progress.contactNanos());
+        progress.contactNanos() == 0 ? -1 : node.now() - progress.contactNanos(),
+        keepsLogFor(peer) ? OptionalLong.of(peer.needsLogAfter()) : OptionalLong.empty(),
+        peer.transfer.map(
+            transfer ->
+                new CoreStatus.Transfer(
+                    transfer.acknowledged(),
+                    transfer.snapshot().sizeBytes(),
+                    peer.catchUp.isMoving() ? transfer.measuredBytesPerSecond(node.now()) : 0,
+                    peer.catchUp.attempts())));
   }
 }

@@ -33,17 +33,27 @@ final class SnapshotSending {
                 node.options.electionTimeoutNanos(),
                 node.now()));
     peer.progress.becomeSnapshot();
+    peer.catchUp.begin(node.now());
     node.turn.notice(new Notice.SnapshotSendStarted(peer.member, snapshot.index()));
   }
 
   void answered(Peer peer, Message.SnapshotChunkResponse response) {
     peer.transfer
         .filter(transfer -> transfer.snapshot().index() == response.snapshotIndex())
-        .ifPresent(transfer -> transfer.answered(response.nextOffset(), node.now()));
+        .ifPresent(
+            transfer -> {
+              if (response.nextOffset() > transfer.acknowledged()) {
+                peer.catchUp.moved(node.now());
+              }
+              transfer.answered(response.nextOffset(), node.now());
+            });
   }
 
   /** Sends the chunks that the window and the rate allow now. */
   void send(Peer peer) {
+    if (peer.transfer.isPresent() && peer.hasDataOnTheLink()) {
+      peer.transfer.get().stillOnTheLink(node.now());
+    }
     while (peer.transfer.isPresent() && peer.transfer.get().canSend(node.now())) {
       SnapshotTransfer transfer = peer.transfer.get();
       SnapshotMetadata snapshot = transfer.snapshot();
@@ -68,6 +78,7 @@ final class SnapshotSending {
               PersistBatch.SnapshotChunkWrite.crc32c(data),
               last));
       transfer.chunkSent(node.now());
+      peer.dataSent();
     }
   }
 
@@ -77,7 +88,7 @@ final class SnapshotSending {
         && node.snapshot().sizeBytes() != sent.sizeBytes();
   }
 
-  /** Restarts a transfer whose file was deleted because a newer snapshot exists. */
+  /** Restarts a transfer whose file was deleted for lack of room or of progress. */
   private void restart(Peer peer, SnapshotMetadata gone) {
     if (node.snapshot().index() > gone.index()) {
       begin(peer);

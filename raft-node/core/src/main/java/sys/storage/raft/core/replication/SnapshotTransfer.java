@@ -9,6 +9,7 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 public final class SnapshotTransfer {
 
   private static final int WINDOW_CHUNKS = 4;
+  private static final long MARK_INTERVAL_NANOS = 10_000_000_000L;
 
   private final SnapshotMetadata snapshot;
   private final int chunkBytes;
@@ -39,9 +40,16 @@ public final class SnapshotTransfer {
   private long refilledNanos;
   private long progressNanos;
 
+  /** The rate is measured from the older of two marks, so that it follows a changing link. */
+  private Mark olderMark;
+
+  private Mark newerMark;
+
+  private record Mark(long offset, long nanos) {}
+
   /**
    * @param stallNanos chunks in flight count as lost after this long without a response, or after
-   *     twice the round trip if that is longer
+   *     twice the round trip if that is longer; see also {@link #stillOnTheLink}
    */
   public SnapshotTransfer(
       SnapshotMetadata snapshot,
@@ -57,6 +65,8 @@ public final class SnapshotTransfer {
     this.allowance = chunkBytes;
     this.refilledNanos = nowNanos;
     this.progressNanos = nowNanos;
+    this.olderMark = new Mark(0, nowNanos);
+    this.newerMark = olderMark;
   }
 
   public SnapshotMetadata snapshot() {
@@ -71,6 +81,22 @@ public final class SnapshotTransfer {
   /** Size of the chunk to send next. */
   public int length() {
     return (int) Math.min(chunkBytes, snapshot.sizeBytes() - sent);
+  }
+
+  /** The number of bytes that the peer has confirmed. */
+  public long acknowledged() {
+    return acknowledged;
+  }
+
+  /** The recent rate of confirmed bytes. */
+  public long measuredBytesPerSecond(long nowNanos) {
+    long bytes = Math.max(0, acknowledged - olderMark.offset);
+    return (long) (bytes * 1e9 / Math.max(1, nowNanos - olderMark.nanos));
+  }
+
+  /** Restarts the retransmission timeout, because the last chunk may not have arrived yet. */
+  public void stillOnTheLink(long nowNanos) {
+    progressNanos = nowNanos;
   }
 
   /** Whether a chunk may be sent now. */
@@ -115,6 +141,10 @@ public final class SnapshotTransfer {
       }
     } else if (nextOffset < acknowledged || acknowledged > repeatedTo) {
       rewindTo(nextOffset);
+    }
+    if (nowNanos - newerMark.nanos >= MARK_INTERVAL_NANOS) {
+      olderMark = newerMark;
+      newerMark = new Mark(acknowledged, nowNanos);
     }
   }
 

@@ -45,8 +45,14 @@ public final class ArchiveSource implements MemberListener {
   /** See {@link LogPageReader#read}. */
   public LogAnswer read(
       RaftMember member, long after, Optional<LogMark> expected, boolean confirmed) {
-    return LogPageReader.read(
-        new MemberLog(member, storage.orElseThrow(), ages), after, expected, confirmed);
+    long applied = member.state().appliedIndex();
+    LogAnswer answer =
+        LogPageReader.read(
+            new MemberLog(member, storage.orElseThrow(), ages), after, expected, confirmed);
+    if (answer instanceof LogPage page) {
+      member.logExported(after, page.entries().size(), after + page.entries().size() >= applied);
+    }
+    return answer;
   }
 
   private record MemberLog(RaftMember member, NodeStorage storage, EntryAgeEstimator ages)

@@ -30,6 +30,7 @@ final class DiskSpaceMonitor {
   private final NodeStorage storage;
   private final Mailbox mailbox;
   private final CapacityCheck room;
+  private final TransferRetention transfers;
 
   /** The last entry that the core was told to drop. */
   private long givenUp;
@@ -44,11 +45,12 @@ final class DiskSpaceMonitor {
   private long unsavedBytes;
   private long snapshotRoomBytes;
 
-  DiskSpaceMonitor(String member, NodeStorage storage, Mailbox mailbox, CapacityCheck room) {
+  DiskSpaceMonitor(String member, NodeStorage storage, Mailbox mailbox, CapacityCheck room, TransferRetention transfers) {
     this.member = member;
     this.storage = storage;
     this.mailbox = mailbox;
     this.room = room;
+    this.transfers = transfers;
   }
 
   /**
@@ -58,15 +60,23 @@ final class DiskSpaceMonitor {
    */
   void look(boolean snapshotsFail) {
     try {
+      boolean transferring = transfers.update();
       VolumeUse use = storage.volumeUse();
-      long surplus = storage.logSurplus(use.logLimitBytes());
+      if (transferring && use.isShort()) {
+        storage.keepNewestSnapshot(); // A snapshot that nobody reads goes first.
+        use = storage.volumeUse();
+      }
+      long surplus =
+          storage.logSurplus(transferring ? use.transferLogLimitBytes() : use.logLimitBytes());
       if (surplus > 0) {
+        transfers.abandonUpTo(surplus);
         mailbox.post(new Event.LogTooLarge(surplus));
       }
       boolean logShrinks = surplus > givenUp;
       givenUp = Math.max(givenUp, surplus);
       if (use.isShort() && !logShrinks) {
         // A last resort, because a peer that is receiving an older snapshot has to start over.
+        transfers.abandonUpTo(storage.newestSnapshot().index());
         storage.keepNewestSnapshot();
       }
       boolean snapshotHelps = !snapshotsFail && use.unsavedBytes() > use.capacityBytes() / USED_UP;

@@ -33,6 +33,12 @@ public interface LocalOperations {
   OpenSnapshotFile holdSnapshot() throws IOException;
 
   /**
+   * Reports that a standby or an archiver is sent the entries after an index. The member keeps the
+   * log after a {@linkplain #holdSnapshot held snapshot} until its reader has reached the end.
+   */
+  void logExported(long after, int entries, boolean reachesEnd);
+
+  /**
    * Reads the whole newest snapshot on the calling thread, and requests a new one if it is damaged.
    *
    * @return completes when the newest snapshot is intact

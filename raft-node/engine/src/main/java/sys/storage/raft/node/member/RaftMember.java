@@ -55,6 +55,7 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
   private final CapacityCheck capacity = new CapacityCheck();
   private final SnapshotScheduler snapshots;
   private final MemorySnapshots memorySnapshots;
+  private final ExportReaders exports;
   private final long memoryQuota;
   private final LongAdder proposals = new LongAdder();
   private final LongAdder reads = new LongAdder();
@@ -156,7 +157,9 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
             dependencies.send(),
             dependencies.listener());
     memoryQuota = MemoryLimit.fullAt(options.stateBytes());
-    var volume = new DiskSpaceMonitor(self.name(), storage, mailbox, capacity);
+    exports = new ExportReaders(lanes::nanos);
+    var transfers = new TransferRetention(storage, () -> turns.status().peers(), exports);
+    var volume = new DiskSpaceMonitor(self.name(), storage, mailbox, capacity, transfers);
     var memory = new MemoryMonitor(self.name(), state, capacity, options.stateBytes());
     var policy =
         new SnapshotPolicy(
@@ -412,7 +415,12 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
 
   @Override
   public OpenSnapshotFile holdSnapshot() throws IOException {
-    return storage.holdNewestSnapshot();
+    return exports.track(storage.holdNewestSnapshot());
+  }
+
+  @Override
+  public void logExported(long after, int entries, boolean reachesEnd) {
+    exports.logRead(after, entries, reachesEnd);
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Matcher;
@@ -25,8 +26,8 @@ import sys.storage.raft.node.disk.DiskTrouble;
 
 /**
  * The snapshots of one member. A file is written under a temporary name, fsynced and renamed, and
- * then its directory is fsynced. The newest two are kept unless space is low, so that a peer can
- * finish receiving the older one.
+ * then its directory is fsynced. The newest two are kept unless space is low, and so are those
+ * that peers are receiving.
  *
  * <p>One thread saves and one thread receives, possibly concurrently. Any thread may read.
  *
@@ -60,6 +61,8 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
   private final Object verifying = new Object();
 
   private Optional<IncomingSnapshot> incoming = Optional.empty();
+
+  private Set<Long> inTransfer = Set.of();
 
   private SnapshotStore(Disk disk, Path directory, UUID clusterId) {
     this.disk = disk;
@@ -242,17 +245,28 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
   }
 
   /**
-   * Deletes all snapshots but the newest. A peer that was receiving an older one has to start over.
+   * Keeps the snapshots with these indexes, and deletes those that only an earlier call has kept.
    * Any thread may call this.
    */
+  public synchronized void keepForTransfers(Set<Long> indexes) throws IOException {
+    if (!indexes.equals(inTransfer)) {
+      inTransfer = Set.copyOf(indexes);
+      keep(KEPT);
+    }
+  }
+
+  /** Deletes all snapshots but the newest and those kept for transfers. Any thread. */
   public synchronized void keepNewest() throws IOException {
     keep(1);
   }
 
   /** A crash may bring a part of an older file back. A start reads only the newest file. */
   private void keep(int count) throws IOException {
-    while (files.size() > count) {
-      disk.discard(files.pollFirstEntry().getValue(), /* durably= */ false);
+    for (long index : files.keySet().stream().limit(Math.max(0, files.size() - count)).toList()) {
+      if (!inTransfer.contains(index)) {
+        files.remove(index);
+        disk.discard(directory.resolve(name(index)), /* durably= */ false);
+      }
     }
   }
 

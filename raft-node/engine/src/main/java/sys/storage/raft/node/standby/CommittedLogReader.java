@@ -14,8 +14,8 @@ import sys.storage.raft.node.state.read.StateHash;
 import sys.storage.raft.node.state.settings.ReplicatedSettings;
 
 /**
- * Reads a member's committed log for a standby. The member does not delay log compaction for
- * standbys.
+ * Reads a member's committed log for a standby. The member delays log compaction only for a standby
+ * that is catching up from a snapshot.
  */
 public final class CommittedLogReader {
 

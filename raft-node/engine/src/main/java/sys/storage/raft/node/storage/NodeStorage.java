@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import sys.storage.raft.core.PersistBatch;
@@ -46,6 +47,7 @@ public final class NodeStorage implements Closeable {
   private final SnapshotStore snapshots;
   private final Restored restored;
   private boolean failed;
+  private volatile long logKeptAfter = Long.MAX_VALUE;
 
   private NodeStorage(
       DataDirectory directory, DurableLog log, SnapshotStore snapshots, Restored restored) {
@@ -305,7 +307,7 @@ public final class NodeStorage implements Closeable {
         directory.promise(batch.promisedNanos().getAsLong());
       }
       changes.add(LogChange.of(batch));
-      compactTo = Math.max(compactTo, batch.compactTo().orElse(0));
+      compactTo = Math.max(compactTo, Math.min(batch.compactTo().orElse(0), logKeptAfter));
     }
     log.write(changes);
     if (compactTo > 0) {
@@ -341,7 +343,7 @@ public final class NodeStorage implements Closeable {
 
   /**
    * Durably writes a snapshot of the state machine, and blocks until that is done. Deletes all
-   * snapshots but the newest two. A failure normally has no effect, and leaves the older snapshots
+   * snapshots but the newest two and those kept for transfers. A failure normally has no effect, and leaves the older snapshots
    * in place. If the fsync of the directory fails, however, every later {@link #write} fails, and
    * the member must stop.
    *
@@ -388,7 +390,16 @@ public final class NodeStorage implements Closeable {
     return log.surplus(bytes, snapshots.newest().index());
   }
 
-  /** Deletes all snapshots but the newest. Any thread may call this. */
+  /**
+   * Keeps the snapshots with these indexes, and the entries after an index even if the core drops
+   * them. Each call replaces the previous one. Any thread may call this.
+   */
+  public void keepForTransfers(Set<Long> snapshotIndexes, long logAfter) throws IOException {
+    logKeptAfter = logAfter;
+    snapshots.keepForTransfers(snapshotIndexes);
+  }
+
+  /** See {@link SnapshotStore#keepNewest}. */
   public void keepNewestSnapshot() throws IOException {
     snapshots.keepNewest();
   }

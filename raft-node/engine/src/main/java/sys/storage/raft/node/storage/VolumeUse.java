@@ -90,7 +90,19 @@ public record VolumeUse(
    * peer that has received the previous snapshot can continue from the log.
    */
   public long logLimitBytes() {
-    long useful = Math.max(USUAL_LOG_BYTES, newestSnapshotBytes / 3 * 2);
+    return logLimitFor(newestSnapshotBytes / 3 * 2);
+  }
+
+  /**
+   * Returns the size limit for the log while a receiver catches up from a snapshot. A receiver that
+   * falls behind by twice the snapshot is slower than the writes, so more log would not help it.
+   */
+  public long transferLogLimitBytes() {
+    return logLimitFor(newestSnapshotBytes * 2);
+  }
+
+  private long logLimitFor(long wantedBytes) {
+    long useful = Math.max(USUAL_LOG_BYTES, wantedBytes);
     return Math.min(Math.min(capacityBytes() / 4, useful), logBytes - Math.max(0, missingBytes()));
   }
 

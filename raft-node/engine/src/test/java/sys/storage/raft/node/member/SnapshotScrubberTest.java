@@ -3,6 +3,8 @@ package sys.storage.raft.node.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,7 +21,7 @@ class SnapshotScrubberTest {
     var snapshot =
         new SnapshotMetadata(50, 1, 0, 1, 0, Configuration.of(List.of(member)), 2L << 30);
     var peer =
-        new CoreStatus.PeerStatus(member, CoreStatus.Replication.PROBE, match, 0, active, false, 0);
+        new CoreStatus.PeerStatus(member, CoreStatus.Replication.PROBE, match, 0, active, false, 0, OptionalLong.empty(), Optional.empty());
 
     assertThat(SnapshotScrubber.intervalSeconds(snapshot, List.of(peer))).isEqualTo(seconds);
   }
