@@ -14,6 +14,7 @@ import sys.storage.harness.simulation.fault.FaultInjector;
 import sys.storage.harness.simulation.fault.Operators;
 import sys.storage.harness.simulation.fault.RunOptions;
 import sys.storage.harness.simulation.fault.SickDisks;
+import sys.storage.harness.simulation.fault.SlowLinks;
 import sys.storage.harness.simulation.fault.StepTrap;
 import sys.storage.harness.simulation.invariant.Violation;
 import sys.storage.harness.simulation.node.Probe;
@@ -42,7 +43,7 @@ import sys.storage.raft.core.SafetyMode;
 /**
  * One random run in two phases. The first phase injects faults and checks that nothing is lost
  * (safety). The second checks that all pending work completes (liveness). It injects no faults,
- * except for {@link SickDisks}, one of the {@link Endings} and a lost disk in some runs.
+ * except for {@link SickDisks}, one of the {@link Endings}, a lost disk and {@link SlowLinks} in some runs.
  *
  * <p>The run is a {@link Scenario} that is generated while it is played. Replaying the recorded
  * scenario with the same seed produces exactly the same events.
@@ -133,6 +134,10 @@ public final class SeedRun {
       letThingsGoWrong();
       recover();
       loseFirstDisk();
+      if (setting.safetyMode() == SafetyMode.SAFE) {
+        new SlowLinks(world.cluster(), Choices.of(seed).of("slow links"), this::perform)
+            .play(options);
+      }
     } catch (ScenarioFailure failure) {
       endedBy(failure.isNever() ? new Violation("Liveness", failure.reason()) : failure.why());
     } catch (Violation | InvariantViolation failure) {

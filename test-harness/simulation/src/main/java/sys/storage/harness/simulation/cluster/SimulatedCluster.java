@@ -16,6 +16,7 @@ import sys.storage.harness.simulation.timeline.Timeline;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.message.Message;
 
 /** All machines, by name, and the network between them. */
@@ -124,7 +125,19 @@ public final class SimulatedCluster implements Surroundings {
     String to = message.envelope().to().name();
     timeline.hash().add(message.envelope().term());
     String from = message.envelope().from().name();
-    interceptor.sent(message, sent -> network.carry(from, to, () -> machine(to).receive(sent)));
+    interceptor.sent(message, sent -> network.carry(from, to, dataBytes(sent), () -> machine(to).receive(sent)));
+  }
+
+  private static long dataBytes(Message message) {
+    if (message instanceof Message.AppendRequest append) {
+      return append.entries().stream().mapToLong(Entry::size).sum();
+    }
+    return message instanceof Message.SnapshotChunk chunk ? chunk.data().length : 0;
+  }
+
+  @Override
+  public boolean hasSlowLink() {
+    return network.hasLimitedLink();
   }
 
   @Override

@@ -84,6 +84,7 @@ public final class Invariants implements Probe {
             new BlankEntryFirst(),
             new SnapshotEqualsReplay(history),
             new SnapshotCoversCompacted(),
+            new TransfersKeepTheirLog(),
             new SessionsApplyOnce(),
             new SupersededIsFinal(history),
             new LogTimeAdvances());

@@ -69,6 +69,16 @@ final class ReplicationMutants {
             killedBy("Liveness"),
             core("Peer", new Returns("holdsSnapshot", false))),
         mutant(
+            "a slow transfer loses its snapshot to newer ones",
+            "The transfer would start over for as long as clients write.",
+            killedBy("Liveness"),
+            server("storage.NodeStorage", new CallSkipped("keepForTransfers", "keepForTransfers"))),
+        mutant(
+            "a slow transfer loses the log after its snapshot",
+            "The receiver would need one snapshot after another.",
+            killedBy("TransfersKeepTheirLog", "Liveness"),
+            core("Replication", new Returns("keptForCatchUps", Long.MAX_VALUE))),
+        mutant(
             "entries of old terms are committed by counting",
             "A later leader without them may still be elected (section 3.6.2, figure 3.7).",
             killedBy("CommitRule"),

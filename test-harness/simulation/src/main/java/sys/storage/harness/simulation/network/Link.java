@@ -14,6 +14,8 @@ final class Link {
   private List<Runnable> clogged = new ArrayList<>();
   private boolean cut;
   private boolean clog;
+  private long bytesPerSecond = Network.UNLIMITED;
+  private long busyUntilNanos;
 
   /**
    * Uses separate random streams, so that a loss does not change later delays: see {@link Choices}.
@@ -34,6 +36,23 @@ final class Link {
 
   Draws delays() {
     return delays;
+  }
+
+  void limit(long bandwidth) {
+    bytesPerSecond = bandwidth;
+  }
+
+  boolean isLimited() {
+    return bytesPerSecond != Network.UNLIMITED;
+  }
+
+  /** Queues a message behind the earlier ones, and returns the time until its last byte is out. */
+  long transmit(long bytes, long nowNanos) {
+    if (!isLimited()) {
+      return 0;
+    }
+    busyUntilNanos = Math.max(busyUntilNanos, nowNanos) + bytes * 1_000_000_000 / bytesPerSecond;
+    return busyUntilNanos - nowNanos;
   }
 
   boolean isCut() {

@@ -8,6 +8,11 @@ import sys.storage.harness.simulation.timeline.Timeline;
 /** Carries messages between named endpoints. Each direction of a link fails independently. */
 public final class Network {
 
+  /** The size of a message without entries or snapshot data. */
+  public static final int HEADER_BYTES = 16;
+
+  static final long UNLIMITED = Long.MAX_VALUE;
+
   private final Timeline timeline;
   private final Choices choices;
   private final Map<String, Map<String, Link>> links = new LinkedHashMap<>();
@@ -31,22 +36,28 @@ public final class Network {
    * @param delivery runs when the message arrives, which may be never, once or twice
    */
   public void carry(String from, String to, Runnable delivery) {
+    carry(from, to, 0, delivery);
+  }
+
+  /** Sends a message with so many bytes of entries or snapshot data. */
+  public void carry(String from, String to, long dataBytes, Runnable delivery) {
     carried++;
     Link link = link(from, to);
     if (link.isCut() || (options.loss() > 0 && link.losses().chance(options.loss()))) {
       lost++;
       return;
     }
-    plan(link, delivery);
+    long sendingNanos = link.transmit(HEADER_BYTES + dataBytes, timeline.nowNanos());
+    plan(link, sendingNanos, delivery);
     if (options.duplication() > 0 && link.doubles().chance(options.duplication())) {
       duplicated++;
-      plan(link, delivery);
+      plan(link, sendingNanos, delivery);
     }
   }
 
-  private void plan(Link link, Runnable delivery) {
+  private void plan(Link link, long sendingNanos, Runnable delivery) {
     long delay = link.delays().skewed(options.fastestNanos(), options.slowestNanos());
-    timeline.after(delay, () -> arrive(link, delivery));
+    timeline.after(sendingNanos + delay, () -> arrive(link, delivery));
   }
 
   private void arrive(Link link, Runnable delivery) {
@@ -69,6 +80,15 @@ public final class Network {
     link(from, to).clog();
   }
 
+  /** Limits the bandwidth of this direction until it is healed. */
+  public void limit(String from, String to, long bytesPerSecond) {
+    link(from, to).limit(bytesPerSecond);
+  }
+
+  public boolean hasLimitedLink() {
+    return links.values().stream().flatMap(it -> it.values().stream()).anyMatch(Link::isLimited);
+  }
+
   /** Reopens all links and delivers their held messages. */
   public void heal() {
     for (Map<String, Link> ways : links.values()) {
@@ -78,6 +98,7 @@ public final class Network {
 
   private void heal(Link link) {
     link.cut(false);
+    link.limit(UNLIMITED);
     link.unclog().forEach(delivery -> timeline.after(0, () -> arrive(link, delivery)));
   }
 

@@ -49,4 +49,9 @@ record OtherPlace(Surroundings original) implements Surroundings {
   public boolean connects(MemberId from, MemberId to) {
     return false;
   }
+
+  @Override
+  public boolean hasSlowLink() {
+    return false;
+  }
 }

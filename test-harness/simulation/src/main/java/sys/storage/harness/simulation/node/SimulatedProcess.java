@@ -99,7 +99,8 @@ public final class SimulatedProcess {
             member -> surroundings.connects(id(), member),
             new MemberStatusBuilder(node, mode, violations));
     node.start(around);
-    new SmallVolume(life, setUp).watch(node::member);
+    // A member behind a slow link is promised to catch up only while the volume has room.
+    new SmallVolume(life, setUp).watch(() -> node.member().filter(_ -> !surroundings.hasSlowLink()));
     store.start();
   }
 

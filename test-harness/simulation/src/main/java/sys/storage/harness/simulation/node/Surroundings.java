@@ -27,4 +27,7 @@ public interface Surroundings {
 
   /** Whether there is a connection between two members. */
   boolean connects(MemberId from, MemberId to);
+
+  /** Whether the bandwidth of any link is limited. */
+  boolean hasSlowLink();
 }

@@ -12,6 +12,9 @@ public sealed interface NetworkStep extends Step {
   /** Holds all messages in this direction. */
   record Clog(String from, String to) implements NetworkStep {}
 
+  /** Limits the bandwidth in this direction, until the link is healed. */
+  record Bandwidth(String from, String to, int bytesPerSecond) implements NetworkStep {}
+
   /** Reopens one direction of a link and delivers its held messages. */
   record HealOne(String from, String to) implements NetworkStep {}
 

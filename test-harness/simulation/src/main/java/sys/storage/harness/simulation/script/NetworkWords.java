@@ -13,6 +13,7 @@ import sys.storage.harness.simulation.script.MessageStep.Hold;
 import sys.storage.harness.simulation.script.MessageStep.Lose;
 import sys.storage.harness.simulation.script.MessageStep.Pass;
 import sys.storage.harness.simulation.script.MessageStep.Release;
+import sys.storage.harness.simulation.script.NetworkStep.Bandwidth;
 import sys.storage.harness.simulation.script.NetworkStep.Clog;
 import sys.storage.harness.simulation.script.NetworkStep.Cut;
 import sys.storage.harness.simulation.script.NetworkStep.Heal;
@@ -34,6 +35,7 @@ final class NetworkWords {
         switch (verb) {
           case "cut" -> cut(way(line));
           case "clog" -> clog(way(line));
+          case "bandwidth" -> bandwidth(way(line), line);
           case "heal" -> line.isAtEnd() ? new Heal() : healOne(way(line));
           case "partition" -> partition(line);
           case "isolate" -> new Isolate(line.node());
@@ -60,6 +62,10 @@ final class NetworkWords {
 
   private static Step clog(Way way) {
     return new Clog(way.from, way.to);
+  }
+
+  private static Step bandwidth(Way way, Line line) {
+    return new Bandwidth(way.from, way.to, line.number("bytes per second", 1, Integer.MAX_VALUE));
   }
 
   private static Step healOne(Way way) {
@@ -105,6 +111,8 @@ final class NetworkWords {
     return switch (step) {
       case Cut(String from, String to) -> "cut " + from + " > " + to;
       case Clog(String from, String to) -> "clog " + from + " > " + to;
+      case Bandwidth(String from, String to, int rate) ->
+          "bandwidth " + from + " > " + to + " " + rate;
       case HealOne(String from, String to) -> "heal " + from + " > " + to;
       case Heal() -> "heal";
       case Partition(var groups) ->

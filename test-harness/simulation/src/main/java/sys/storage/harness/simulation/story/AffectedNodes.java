@@ -22,6 +22,7 @@ final class AffectedNodes {
       case MachineStep it -> List.of(it.node());
       case NetworkStep.Cut(String from, String to) -> List.of(from, to);
       case NetworkStep.Clog(String from, String to) -> List.of(from, to);
+      case NetworkStep.Bandwidth(String from, String to, int _) -> List.of(from, to);
       case NetworkStep.HealOne(String from, String to) -> List.of(from, to);
       case NetworkStep.Partition(var groups) -> groups.stream().flatMap(List::stream).toList();
       case NetworkStep.Isolate(String node) -> List.of(node);

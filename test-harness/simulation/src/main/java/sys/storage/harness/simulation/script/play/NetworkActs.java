@@ -19,6 +19,7 @@ final class NetworkActs {
     switch (step) {
       case NetworkStep.Cut(String from, String to) -> network.cut(from, to);
       case NetworkStep.Clog(String from, String to) -> network.clog(from, to);
+      case NetworkStep.Bandwidth(String from, String to, int rate) -> network.limit(from, to, rate);
       case NetworkStep.HealOne(String from, String to) -> network.heal(from, to);
       case NetworkStep.Heal() -> network.heal();
       case NetworkStep.Partition(List<List<String>> groups) -> {
