@@ -1161,6 +1161,9 @@ spec:
                       - read-replica
                       - voter
                       type: string
+                    transfer:
+                      description: "Bytes, rate and time left of the snapshot that the member is receiving. Empty if it receives none"
+                      type: string
                     zone:
                       description: Zone of that Kubernetes node. Empty if it is unknown
                       type: string

@@ -20,7 +20,11 @@ public record MemberStatus(
         String lastHeartbeat,
     @JsonPropertyDescription("Kubernetes node of the member's pod. Empty if the pod has none")
         String kubernetesNode,
-    @JsonPropertyDescription("Zone of that Kubernetes node. Empty if it is unknown") String zone) {
+    @JsonPropertyDescription("Zone of that Kubernetes node. Empty if it is unknown") String zone,
+    @JsonPropertyDescription(
+            "Bytes, rate and time left of the snapshot that the member is receiving. Empty if it"
+                + " receives none")
+        String transfer) {
 
   public MemberStatus {
     nodeID = nodeID == null ? "" : nodeID;
@@ -29,5 +33,6 @@ public record MemberStatus(
     lastHeartbeat = lastHeartbeat == null ? "" : lastHeartbeat;
     kubernetesNode = kubernetesNode == null ? "" : kubernetesNode;
     zone = zone == null ? "" : zone;
+    transfer = transfer == null ? "" : transfer;
   }
 }

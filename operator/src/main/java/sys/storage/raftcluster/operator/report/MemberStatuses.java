@@ -3,7 +3,9 @@ package sys.storage.raftcluster.operator.report;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.NodeStatus.Peer;
+import sys.storage.raft.client.admin.TransferStatus;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.MemberRole;
@@ -28,7 +30,8 @@ final class MemberStatuses {
         leads ? 0 : peer.map(p -> coarse(p.lag())).orElse(0L),
         leads ? text(now) : peer.map(p -> heartbeat(p, now)).orElse(""),
         node(situation.seen(), member),
-        zone(situation.seen(), member));
+        zone(situation.seen(), member),
+        situation.leader().transferTo(Member.of(member)).map(TransferStatus::describe).orElse(""));
   }
 
   /** Builds the entry for a pod's member that is not in the configuration. */
@@ -41,7 +44,8 @@ final class MemberStatuses {
         0,
         "",
         node(seen, member),
-        zone(seen, member));
+        zone(seen, member),
+        "");
   }
 
   private static String node(Observation seen, MemberId member) {

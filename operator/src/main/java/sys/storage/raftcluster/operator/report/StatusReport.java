@@ -169,7 +169,8 @@ public final class StatusReport {
                     0,
                     "",
                     member.kubernetesNode(),
-                    member.zone()))
+                    member.zone(),
+                    member.transfer().replaceFirst(":.*", "")))
         .toList();
   }
 }

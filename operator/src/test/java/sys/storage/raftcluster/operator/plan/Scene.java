@@ -24,6 +24,7 @@ import java.util.UUID;
 import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.admin.TransferStatus;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.ReconfigStep;
@@ -58,6 +59,7 @@ final class Scene extends Wishes {
   private SortedSet<MemberId> outgoing = members();
   private SortedSet<MemberId> learners = members();
   private int leader;
+  private final List<TransferStatus> transfers = new ArrayList<>();
   private boolean hasLeader = true;
   private boolean committed = true;
   private int replicas = 3;
@@ -125,6 +127,11 @@ final class Scene extends Wishes {
         new LookupResult.Value<>(
             status(
                 member(ordinal), NodeStatus.ACTIVE, Optional.of(cluster), List.of(), role, own)));
+    return this;
+  }
+
+  Scene sends(TransferStatus transfer) {
+    transfers.add(transfer);
     return this;
   }
 
@@ -403,7 +410,8 @@ final class Scene extends Wishes {
     LookupResult<NodeStatus> seenLeader = new LookupResult.Unreachable<>("no node leads");
     if (hasLeader) {
       NodeStatus status =
-          answer(member(leader), NodeStatus.ACTIVE, Optional.of(led), peers(), NodeStatus.LEADER);
+          answer(member(leader), NodeStatus.ACTIVE, Optional.of(led), peers(), NodeStatus.LEADER)
+              .withTransfers(transfers);
       answers.put(leader, new LookupResult.Value<>(status));
       seenLeader = new LookupResult.Value<>(status);
     }

@@ -40,6 +40,8 @@ import sys.storage.raft.client.Member;
  *     otherwise
  * @param limitProblem which sizes do not fit the limits of the member's cgroup, and what to do;
  *     absent otherwise
+ * @param transfers the snapshots that this leader is sending; absent if there are none. They are
+ *     not part of {@code peers}, where earlier releases refuse unknown fields
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -73,7 +75,8 @@ public record NodeStatus(
     Optional<Archive> archive,
     Optional<String> portProblem,
     Optional<String> fileProblem,
-    Optional<String> limitProblem) {
+    Optional<String> limitProblem,
+    Optional<List<TransferStatus>> transfers) {
 
   /** Creates the status of a member that fits the limits of its cgroup. */
   public NodeStatus(
@@ -130,6 +133,7 @@ public record NodeStatus(
         archive,
         portProblem,
         fileProblem,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -162,7 +166,8 @@ public record NodeStatus(
         archive,
         portProblem,
         fileProblem,
-        problem);
+        problem,
+        transfers);
   }
 
   /**
@@ -254,7 +259,8 @@ public record NodeStatus(
         archive,
         portProblem,
         fileProblem,
-        limitProblem);
+        limitProblem,
+        transfers);
   }
 
   /**
@@ -343,7 +349,8 @@ public record NodeStatus(
         Optional.of(progress),
         portProblem,
         fileProblem,
-        limitProblem);
+        limitProblem,
+        transfers);
   }
 
   /**
@@ -430,7 +437,8 @@ public record NodeStatus(
         archive,
         portProblem,
         fileProblem,
-        limitProblem);
+        limitProblem,
+        transfers);
   }
 
   /**
@@ -534,6 +542,44 @@ public record NodeStatus(
         Optional.empty(),
         Optional.empty(),
         Optional.empty());
+  }
+
+  /** Returns this status with the snapshots that the member is sending. */
+  public NodeStatus withTransfers(List<TransferStatus> sent) {
+    return new NodeStatus(
+        member,
+        state,
+        clusterId,
+        role,
+        term,
+        leader,
+        configuration,
+        operatorEpoch,
+        commitIndex,
+        appliedIndex,
+        durableIndex,
+        lastIndex,
+        lastTerm,
+        snapshotIndex,
+        revision,
+        peers,
+        mode,
+        violations,
+        featureLevel,
+        full,
+        tls,
+        copy,
+        standby,
+        archive,
+        portProblem,
+        fileProblem,
+        limitProblem,
+        sent.isEmpty() ? Optional.empty() : Optional.of(List.copyOf(sent)));
+  }
+
+  /** Returns the snapshot that this leader is sending to a member, if any. */
+  public Optional<TransferStatus> transferTo(Member receiver) {
+    return transfers.orElse(List.of()).stream().filter(it -> it.member().equals(receiver)).findAny();
   }
 
   public static final String BLANK = "blank";

@@ -9,6 +9,7 @@ import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raft.client.admin.TransferStatus;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
@@ -169,6 +170,7 @@ public final class MemberStatusBuilder {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty())
+            .withTransfers(core.peers().stream().flatMap(it -> transfer(it).stream()).toList())
             .with(standby.get());
     return withProblems(archive.get().map(status::with).orElse(status));
   }
@@ -240,5 +242,20 @@ public final class MemberStatusBuilder {
         peer.nanosSinceContact() < 0
             ? -1
             : TimeUnit.NANOSECONDS.toMillis(peer.nanosSinceContact()));
+  }
+
+  private static Optional<TransferStatus> transfer(CoreStatus.PeerStatus peer) {
+    return peer.transfer()
+        .map(
+            it ->
+                new TransferStatus(
+                    Member.of(peer.member()),
+                    it.bytes(),
+                    it.totalBytes(),
+                    it.bytesPerSecond(),
+                    it.bytesPerSecond() == 0
+                        ? Optional.empty()
+                        : Optional.of(Math.ceilDiv(it.totalBytes() - it.bytes(), it.bytesPerSecond())),
+                    it.attempt()));
   }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -31,6 +32,7 @@ import sys.storage.raft.node.voters.Steps;
 final class AdminConnection {
 
   private static final int MOST_VOTERS = 9;
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(10);
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
 
@@ -45,8 +47,8 @@ final class AdminConnection {
       names = "--timeout",
       paramLabel = "DURATION",
       converter = Spellings.OfDuration.class,
-      description = "When to give up; default 10m.")
-  private Duration timeout = Duration.ofMinutes(10);
+      description = "When to give up; by default after 10m in which no data moves.")
+  private Optional<Duration> timeout = Optional.empty();
 
   @Option(
       names = "--peer-host",
@@ -80,7 +82,7 @@ final class AdminConnection {
   private CommandSpec spec = CommandSpec.create();
 
   interface Task {
-    void run(Function<String, AdminApi> members, Consumer<String> progress, Duration timeout)
+    void run(Function<String, AdminApi> members, Consumer<String> progress, Steps.Timeout timeout)
         throws Steps.Failure, InterruptedException;
   }
 
@@ -99,7 +101,7 @@ final class AdminConnection {
       task.run(
           name -> new AdminClient(http, address(name), CALL_TIMEOUT, secrets),
           line -> spec.commandLine().getOut().println(Printable.of(line)),
-          timeout);
+          new Steps.Timeout(timeout.orElse(DEFAULT_TIMEOUT), timeout.isEmpty()));
       return 0;
     } catch (Steps.Failure e) {
       return fail(String.valueOf(e.getMessage()));

@@ -2,7 +2,6 @@ package sys.storage.raft.node.voters;
 
 import static sys.storage.raft.node.voters.Steps.result;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,7 +41,7 @@ public final class MajorityRecovery {
    * @param chosen the survivor; if empty, the failure recommends one. The choice is the user's,
    *     because a repeated command must not create a second cluster while the first one restarts
    */
-  public void run(Optional<String> chosen, Duration timeout) throws Failure, InterruptedException {
+  public void run(Optional<String> chosen, Steps.Timeout timeout) throws Failure, InterruptedException {
     Survey survey = Survey.take(names, members);
     survey.lines().forEach(progress);
     if (!survey.silent().isEmpty()) {
@@ -96,7 +95,7 @@ public final class MajorityRecovery {
     return status.isLeader() && status.configuration().voters().equals(List.of(status.member()));
   }
 
-  private void addBlankMembers(String survivor, Duration timeout)
+  private void addBlankMembers(String survivor, Steps.Timeout timeout)
       throws Failure, InterruptedException {
     Survey survey = Survey.take(names, members);
     Optional<UUID> cluster = survey.status(survivor).flatMap(NodeStatus::clusterId);

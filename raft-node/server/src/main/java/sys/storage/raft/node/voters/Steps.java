@@ -26,10 +26,27 @@ public final class Steps {
   static final class NotYet extends Exception {
     private static final long serialVersionUID = 1;
 
+    private final boolean moved;
+
     NotYet(String message) {
+      this(message, false);
+    }
+
+    /**
+     * @param moved whether a member has received more data since the last step
+     */
+    NotYet(String message, boolean moved) {
       super(message);
+      this.moved = moved;
     }
   }
+
+  /**
+   * When a change gives up.
+   *
+   * @param sinceProgress whether the time starts again whenever a member has received more data
+   */
+  public record Timeout(Duration length, boolean sinceProgress) {}
 
   interface Step {
     /** Returns true if this step was the last one. */
@@ -38,7 +55,7 @@ public final class Steps {
 
   private Steps() {}
 
-  static void repeat(Step step, Duration timeout, Consumer<String> progress)
+  static void repeat(Step step, Timeout timeout, Consumer<String> progress)
       throws Failure, InterruptedException {
     long started = System.nanoTime();
     String obstacle = "";
@@ -53,11 +70,14 @@ public final class Steps {
           progress.accept("waiting: " + obstacle);
         }
         Thread.sleep(RETRY_PAUSE);
+        if (e.moved && timeout.sinceProgress()) {
+          started = System.nanoTime();
+        }
       }
-    } while (Duration.ofNanos(System.nanoTime() - started).compareTo(timeout) < 0);
+    } while (Duration.ofNanos(System.nanoTime() - started).compareTo(timeout.length()) < 0);
     throw new Failure(
-        "the change is not complete after %d s: run the same command again to continue"
-            .formatted(timeout.toSeconds()));
+        "the change is not complete after %d s%s: run the same command again to continue"
+            .formatted(timeout.length().toSeconds(), timeout.sinceProgress() ? " without progress" : ""));
   }
 
   static <T> T result(Answer<T> answer) throws Failure, NotYet {

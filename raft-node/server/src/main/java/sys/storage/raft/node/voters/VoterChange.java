@@ -47,6 +47,7 @@ public final class VoterChange {
   private final Goal goal;
   private final Function<String, AdminApi> members;
   private final Consumer<String> progress;
+  private final LearnerProgress learners = new LearnerProgress();
 
   /** If an interruption loses this set, the leader still notifies the removed members. */
   private final Set<Member> formerVoters = new HashSet<>();
@@ -62,6 +63,11 @@ public final class VoterChange {
 
   /** Returns once a majority has confirmed a leader whose committed voters are the goal. */
   public void run(Duration timeout) throws Failure, InterruptedException {
+    run(new Steps.Timeout(timeout, false));
+  }
+
+  /** Like {@link #run(Duration)}, with a timeout that progress may extend. */
+  public void run(Steps.Timeout timeout) throws Failure, InterruptedException {
     Steps.repeat(this::step, timeout, progress);
   }
 
@@ -222,15 +228,14 @@ public final class VoterChange {
       if (joining.isEmpty()) {
         return;
       }
-      for (NodeStatus.Peer learner :
-          result(api.catchUp(new AdminRequest.CatchUp(cluster, epoch, WAIT_MILLIS))).learners()) {
-        if (joining.contains(learner.member()) && !learner.caughtUp()) {
-          String name = learner.member().name();
-          throw new NotYet(
-              learner.active()
-                  ? "%s is %d entries behind".formatted(name, learner.lag())
-                  : "the leader does not reach the peer port of " + name);
-        }
+      List<NodeStatus.Peer> lagging =
+          result(api.catchUp(new AdminRequest.CatchUp(cluster, epoch, WAIT_MILLIS)))
+              .learners()
+              .stream()
+              .filter(learner -> joining.contains(learner.member()) && !learner.caughtUp())
+              .toList();
+      if (!lagging.isEmpty()) {
+        throw learners.obstacle(lagging, result(api.status(false)));
       }
       progress.accept("CatchUp: " + names(joining));
     }

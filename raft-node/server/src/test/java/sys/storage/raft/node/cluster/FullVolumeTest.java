@@ -58,6 +58,22 @@ class FullVolumeTest {
   }
 
   @Test
+  void writesComeBeforeTheLogThatATransferNeedsAndTheMemberSaysSo() throws Exception {
+    TestNode node = bornOn(2 * VOLUME_BYTES);
+    await().until(() -> putPage(node, 0).statusCode() == 200);
+    ok(node.admin().snapshot(new AdminRequest.Snapshot(TestCluster.ID, 1)));
+
+    try (var log = new LogWatch();
+        var _ = node.process().node().member().orElseThrow().holdSnapshot()) {
+      for (int i = 0; i < 300; i++) {
+        await("write " + i).until(() -> putPage(node, 0).statusCode() == 200);
+      }
+
+      assertThat(says(log, "no room to keep the snapshot and the log for a standby")).isTrue();
+    }
+  }
+
+  @Test
   void aFullVolumeRefusesDataUntilDeletionsMakeRoom() throws Exception {
     TestNode node = bornOn(VOLUME_BYTES);
     int stored = fill(node);

@@ -192,6 +192,9 @@ class StandbyTest {
         Region standby = region("b", 1)) {
       standby.follow(primary);
       standby.awaitCopyOf(primary);
+      // The primary keeps its log until the standby has gone from the snapshot to the log's end.
+      var _ = primary.etcd().put("first", "1");
+      standby.awaitCopyOf(primary);
       standby.cluster().stop("n0");
       RaftMember member = primary.cluster().leader().process().node().member().orElseThrow();
       long copied = member.state().appliedIndex();

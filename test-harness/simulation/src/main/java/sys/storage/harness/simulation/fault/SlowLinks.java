@@ -23,8 +23,11 @@ public final class SlowLinks {
 
   private static final double SHARE = 0.25;
 
-  /** Each session enlarges the snapshot, which must take longer than the log's tail lasts. */
-  private static final int SESSIONS = 120;
+  /** Each session enlarges the snapshot, so that newer ones are saved during its transfer. */
+  private static final int SESSIONS = 32;
+
+  /** More than the longest tail of the log, so that the follower needs a snapshot. */
+  private static final int MISSED_WRITES = 120;
 
   /** An upper bound for one write on the link, with the messages that follow it. */
   private static final int WRITE_BYTES = 100 + 2 * Network.HEADER_BYTES;
@@ -73,8 +76,8 @@ public final class SlowLinks {
                 .toList());
     long timeoutMillis = cluster.options().core().electionTimeoutNanos() / Scene.MILLI;
     perform.accept(new NetworkStep.Cut(from, to));
-    for (int i = 0; i < SESSIONS; i++) {
-      write("filler" + i, from, 4);
+    for (int i = 0; i < MISSED_WRITES; i++) {
+      write("filler" + (i % SESSIONS), from, 4);
     }
     perform.accept(new MachineStep.Snapshot(from));
     perform.accept(new FlowStep.Run(Duration.ofMillis(timeoutMillis)));
