@@ -280,7 +280,7 @@ test-etcd: build ## send the same commands and random requests to etcd and to a 
 	  -Dtest='EtcdSequencesTest,CertificateDirectoriesTest,AuthComparisonTest,EtcdRestorationTest,Etcdctl*Test,GatewayComparisonTest,CoordinationTest' \
 	  -Detcd.bin='$(call absolute,$(ETCD_BIN))' -Detcd.sequences=$(SEQUENCES) -Detcd.seed=$(or $(ETCD_SEED),$(SEED),1)
 
-FROM ?= 51645ffa
+FROM ?= 36938c16
 .PHONY: test-upgrade
 # The earlier release is built outside this clone, because 28b8301 cannot be built in a path that
 # contains a space.
