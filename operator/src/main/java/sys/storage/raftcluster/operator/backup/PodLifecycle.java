@@ -108,6 +108,7 @@ record PodLifecycle(KubernetesClient client, InstantSource clock) {
         Optional<String> trouble = explain(pod, reported);
         yield limits
             .passed(Duration.between(created(pod), clock.instant()), since.isPresent(), failures)
+            .filter(_ -> !PodProgress.isMoving(pod))
             .<PodOutcome>map(limit -> new PodOutcome.GivenUp(limit, trouble))
             .orElseGet(() -> new PodOutcome.Working(trouble, since));
       }
@@ -147,7 +148,7 @@ record PodLifecycle(KubernetesClient client, InstantSource clock) {
                 .map(one -> client.pods().inNamespace(one).withLabel(BackupPods.DRILL).list())
                 .flatMap(found -> found.getItems().stream());
     return labelled
-        .filter(pod -> created(pod).plus(PodLimits.DRILL.toFinish()).isAfter(clock.instant()))
+        .filter(pod -> PodProgress.isMoving(pod) || created(pod).plus(PodLimits.DRILL.toFinish()).isAfter(clock.instant()))
         .filter(pod -> !isStuck(pod))
         .anyMatch(PodLifecycle::isDrill);
   }

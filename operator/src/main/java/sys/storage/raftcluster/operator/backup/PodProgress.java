@@ -76,6 +76,13 @@ sealed interface PodProgress {
         container.map(PodProgress::failures).orElse(0));
   }
 
+  /** Whether the pod's probe says that its bytes move. Without a probe, any pod is ready. */
+  static boolean isMoving(Pod pod) {
+    return container(pod).map(ContainerStatus::getReady).orElse(false)
+        && pod.getSpec().getContainers().stream()
+            .anyMatch(it -> Names.CONTAINER.equals(it.getName()) && it.getReadinessProbe() != null);
+  }
+
   /** When the container started, if it is running. */
   static Optional<Instant> runningSince(Pod pod) {
     return container(pod)

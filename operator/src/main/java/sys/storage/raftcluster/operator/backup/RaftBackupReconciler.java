@@ -225,6 +225,7 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
       case PodOutcome.Working(var trouble, var _) ->
           PodLimits.BACKUP
               .passed(age, /* running= */ true, 0)
+              .filter(_ -> !isMoving(backup))
               .map(limit -> failed(running, new PodOutcome.GivenUp(limit, trouble).why()))
               .or(
                   () ->
@@ -232,6 +233,10 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
                           why -> at(running, BackupPhase.RUNNING, BackupReason.TRYING_AGAIN, why)))
               .orElse(running);
     };
+  }
+
+  private boolean isMoving(RaftBackup backup) {
+    return pods.own(backup, BackupPods.nameFor(backup)).filter(PodProgress::isMoving).isPresent();
   }
 
   private WantedPod withRetention(WantedPod pod, RaftCluster cluster, DestinationSpec destination) {

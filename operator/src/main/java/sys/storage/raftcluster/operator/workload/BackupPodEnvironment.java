@@ -22,6 +22,7 @@ final class BackupPodEnvironment {
   static final String KEEP_DAYS = "RAFT_KEEP_DAYS";
   static final String INTERVAL = "RAFT_BACKUP_INTERVAL_HOURS";
   static final String AUTHORITIES = "RAFT_S3_CA";
+  static final String PROBE = "RAFT_BACKUP_PROBE";
 
   /** What {@code spec.env} cannot set, even in a pod for which the operator does not set it. */
   private static final Set<String> RESERVED =
@@ -35,6 +36,7 @@ final class BackupPodEnvironment {
           KEEP_DAYS,
           INTERVAL,
           AUTHORITIES,
+          PROBE,
           JvmMemoryBudget.HEAP,
           JvmMemoryBudget.DATA,
           JvmMemoryBudget.JVM);

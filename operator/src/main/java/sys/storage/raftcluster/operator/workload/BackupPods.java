@@ -182,7 +182,7 @@ public final class BackupPods {
 
   private WantedPod once(
       String name, HasMetadata owner, BackupPodTemplate.Task task, Map<String, String> marks) {
-    return template().build(name, owner, task, "OnFailure", marks);
+    return template().build(name, owner, task, "OnFailure", marks).withProgressProbe();
   }
 
   private BackupPodTemplate template() {

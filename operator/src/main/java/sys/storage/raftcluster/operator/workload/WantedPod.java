@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Probe;
+import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +62,25 @@ public record WantedPod(HasMetadata owner, Pod pod, ResourceRequirements ofMembe
     return check.isEmpty()
         ? keeping
         : keeping.with(BackupPodEnvironment.CHECK, String.join(",", check));
+  }
+
+  /**
+   * Makes the pod ready while its bytes move. The probe begins shortly before the earliest deadline,
+   * because an image of an earlier release fails it, and each failure causes an event.
+   */
+  WantedPod withProgressProbe() {
+    Probe probe =
+        new ProbeBuilder()
+            .withNewHttpGet()
+            .withPath("/")
+            .withNewPort(Ports.ADMIN)
+            .endHttpGet()
+            .withInitialDelaySeconds(35 * 60)
+            .withPeriodSeconds(60)
+            .withTimeoutSeconds(10)
+            .build();
+    return with(BackupPodEnvironment.PROBE, Integer.toString(Ports.ADMIN))
+        .edited(container -> container.setReadinessProbe(probe));
   }
 
   WantedPod with(String variable, String value) {

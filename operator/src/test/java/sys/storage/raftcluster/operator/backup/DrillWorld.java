@@ -249,6 +249,24 @@ final class DrillWorld {
     return Optional.ofNullable(client.pods().inNamespace("default").withName(name).get());
   }
 
+  /** A pod runs, and its probe says whether its bytes move. */
+  void podRuns(String name, boolean moving) {
+    Pod pod = podNamed(name).orElseThrow();
+    pod.setStatus(
+        new PodStatusBuilder()
+            .withPhase("Running")
+            .withContainerStatuses(
+                new ContainerStatusBuilder()
+                    .withName("raft-node")
+                    .withReady(moving)
+                    .withNewState()
+                    .withNewRunning(pod.getMetadata().getCreationTimestamp())
+                    .endState()
+                    .build())
+            .build());
+    client.resource(pod).updateStatus();
+  }
+
   /** A pod has done its work, and leaves these words. */
   void podEnds(String name, String words) {
     Pod pod = podNamed(name).orElseThrow();

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.backup;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.UUID;
@@ -34,6 +35,14 @@ public interface BackupSource {
   /** Has the member save a snapshot, at a rate that {@link TransferThrottle} describes. */
   SnapshotOffer offer(String member, int mebibytesPerSecond)
       throws IOException, InterruptedException;
+
+  /**
+   * Keeps an offered snapshot available until the result is closed. A slow destination can cause
+   * long pauses between two parts.
+   */
+  default Closeable hold(String member, SnapshotOffer offer) {
+    return () -> {};
+  }
 
   /** Reads the next part of an offered snapshot. */
   byte[] part(String member, SnapshotOffer offer, long offset)

@@ -8,6 +8,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 import sys.storage.raft.node.backup.store.BackupStore;
 import sys.storage.raft.node.backup.store.BucketStore;
+import sys.storage.raft.node.backup.store.ProbedStore;
 import sys.storage.raft.node.backup.store.StoreException;
 import sys.storage.raft.node.backup.store.VolumeStore;
 
@@ -46,8 +47,13 @@ final class BackupStoreOptions {
           "PEM file with the CA certificates to trust for the bucket. If the file does not exist, the usual public CAs are trusted. Environment variable: RAFT_S3_CA.")
   private String authority = "";
 
+  /** Only the operator sets this port; see {@link ProbedStore}. */
+  @Option(names = "--probe-port", hidden = true, defaultValue = "${env:RAFT_BACKUP_PROBE:-0}")
+  private int probePort;
+
   BackupStore open() throws StoreException {
-    return open(Duration.ofSeconds(60));
+    BackupStore opened = open(Duration.ofSeconds(60));
+    return probePort == 0 ? opened : ProbedStore.of(opened, probePort);
   }
 
   /**

@@ -125,6 +125,7 @@ public final class BackupTaker {
     long size = 0;
     try (var in =
             new SnapshotDownloadStream(calls, source.member, source.offer, source.confirmed, pace);
+        var _ = calls.hold(source.member, source.offer);
         BackupStore.Upload upload = store.create(name + Manifest.DATA)) {
       byte[] buffer = new byte[(int) Math.min(PART_BYTES, in.sizeBytes())];
       for (byte[] part = next(in, buffer); part.length > 0; part = next(in, buffer)) {

@@ -2,6 +2,7 @@ package sys.storage.raft.node.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.URI;
@@ -31,15 +32,18 @@ import sys.storage.raft.node.export.SnapshotOffer;
 import sys.storage.raft.node.tls.HttpClients;
 import sys.storage.raft.node.tls.NodeTls;
 
-/** Calls the admin API of members in the same way as other members do. Not thread-safe. */
+/**
+ * Calls the admin API of members in the same way as other members do. A call may take any time while
+ * its bytes move. Thread-safe.
+ */
 final class MemberAdminClient implements BackupSource, AutoCloseable {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-  /** Time enough to write a large state to a slow volume. */
-  private static final Duration LONGEST_CALL = Duration.ofMinutes(10);
+  /** How long a member may be silent: time enough to write a large state to a slow volume. */
+  private static final Duration CALL_SILENCE = Duration.ofMinutes(10);
 
-  private static final Duration LONGEST_POLL = Duration.ofSeconds(10);
+  private static final Duration POLL_SILENCE = Duration.ofSeconds(10);
 
   /** The response size limit. Jetty's default of 2 MiB is too small for the largest log entry. */
   private static final int LONGEST_ANSWER_BYTES = 32 << 20;
@@ -52,6 +56,7 @@ final class MemberAdminClient implements BackupSource, AutoCloseable {
   private final HttpClient http;
   private final Optional<NodeTls> tls;
   private final List<String> secrets;
+  private final Duration pollSilence;
 
   /**
    * Starts the HTTP client.
@@ -60,13 +65,20 @@ final class MemberAdminClient implements BackupSource, AutoCloseable {
    * @param secrets the secrets of the admin API, tried in order; none if the API requires none
    */
   MemberAdminClient(Optional<NodeTls> tls, AdminSecrets secrets) throws IOException {
+    this(tls, secrets, POLL_SILENCE);
+  }
+
+  MemberAdminClient(Optional<NodeTls> tls, AdminSecrets secrets, Duration pollSilence)
+      throws IOException {
+    this.pollSilence = pollSilence;
     this.tls = tls;
     this.secrets = secrets.values().isEmpty() ? List.of("") : secrets.values();
     var threads = new QueuedThreadPool(/* maxThreads= */ 8, /* minThreads= */ 1);
     threads.setName("backup");
     this.http = HttpClients.client(threads, tls);
     http.setConnectTimeout(CONNECT_TIMEOUT.toMillis());
-    http.setIdleTimeout(LONGEST_CALL.toMillis());
+    // This limit covers the TLS handshake. Each request then sets its own.
+    http.setIdleTimeout(pollSilence.toMillis());
     http.setFollowRedirects(false);
     try {
       http.start();
@@ -76,7 +88,7 @@ final class MemberAdminClient implements BackupSource, AutoCloseable {
   }
 
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
-  private record Call(String method, String path, String type, byte[] body, Duration limit) {}
+  private record Call(String method, String path, String type, byte[] body, Duration silence) {}
 
   /** Thrown when a member responds with an error status. */
   private static final class Refused extends IOException {
@@ -164,24 +176,48 @@ final class MemberAdminClient implements BackupSource, AutoCloseable {
   public byte[] part(String member, SnapshotOffer offer, long offset)
       throws IOException, InterruptedException {
     String path = "/admin/backup/%d/%d".formatted(offer.index(), offset);
-    return again(URI.create(member), new Call("GET", path, JSON, new byte[0], LONGEST_CALL));
+    return again(URI.create(member), new Call("GET", path, JSON, new byte[0], CALL_SILENCE));
   }
 
-  /** Reads bytes once, with a short time limit: the caller can ask another member. */
+  /** A member of any release keeps a snapshot for a minute after each read, however small. */
+  @Override
+  public Closeable hold(String member, SnapshotOffer offer) {
+    String lastByte = "/admin/backup/%d/%d".formatted(offer.index(), offer.sizeBytes() - 1);
+    Thread reader =
+        Thread.ofVirtual()
+            .name("snapshot-hold")
+            .start(() -> keepReading(URI.create(member), lastByte));
+    return reader::interrupt;
+  }
+
+  private void keepReading(URI member, String path) {
+    while (true) {
+      try {
+        Thread.sleep(pollSilence.dividedBy(2));
+        var unused = poll(member, path);
+      } catch (IOException _) {
+        // The download reports the failure, if it lasts.
+      } catch (InterruptedException _) {
+        return;
+      }
+    }
+  }
+
+  /** Reads bytes once, and tolerates only a short silence: the caller can ask another member. */
   private byte[] poll(URI member, String path) throws IOException, InterruptedException {
-    return call(member, new Call("GET", path, JSON, new byte[0], LONGEST_POLL));
+    return call(member, new Call("GET", path, JSON, new byte[0], pollSilence));
   }
 
   /** Posts JSON without retrying. */
   <T> T post(URI member, String path, Object body, Class<T> type)
       throws IOException, InterruptedException {
     byte[] json = Json.MAPPER.writeValueAsBytes(body);
-    return Json.read(call(member, new Call("POST", path, JSON, json, LONGEST_CALL)), type);
+    return Json.read(call(member, new Call("POST", path, JSON, json, CALL_SILENCE)), type);
   }
 
   /** Posts bytes, and retries if the connection breaks. */
   void post(URI member, String path, byte[] bytes) throws IOException, InterruptedException {
-    var unused = again(member, new Call("POST", path, BYTES, bytes, LONGEST_CALL));
+    var unused = again(member, new Call("POST", path, BYTES, bytes, CALL_SILENCE));
   }
 
   /** Retries after a broken connection. Reading or writing a part twice does no harm. */
@@ -223,7 +259,7 @@ final class MemberAdminClient implements BackupSource, AutoCloseable {
     Request request =
         http.newRequest(tls.map(node -> node.toward(uri)).orElse(uri))
             .method(call.method)
-            .timeout(call.limit.toMillis(), TimeUnit.MILLISECONDS);
+            .idleTimeout(call.silence.toMillis(), TimeUnit.MILLISECONDS);
     if (!secret.isEmpty()) {
       request.headers(
           headers -> headers.put(HttpHeader.AUTHORIZATION, AdminSecrets.SCHEME + " " + secret));

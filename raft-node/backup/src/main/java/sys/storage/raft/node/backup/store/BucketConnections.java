@@ -35,6 +35,9 @@ final class BucketConnections {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
+  /** Enough for 280 kbit/s. On slower paths, Linux keeps the socket buffers small. */
+  private static final Duration LONGEST_DRAIN = Duration.ofMinutes(2);
+
   private static final String FORBIDDEN_LOGINS = "jdk.http.auth.tunneling.disabledSchemes";
 
   static {
@@ -43,16 +46,13 @@ final class BucketConnections {
   }
 
   private final ProxyVariables proxies;
-  private final Duration silence;
   private final Optional<SSLSocketFactory> sockets;
 
   /** The JDK reuses a connection only with the same authenticator. */
   private final Authenticator proxyLogin = new ProxyLogin();
 
-  private BucketConnections(
-      ProxyVariables proxies, Duration silence, Optional<SSLSocketFactory> sockets) {
+  private BucketConnections(ProxyVariables proxies, Optional<SSLSocketFactory> sockets) {
     this.proxies = proxies;
-    this.silence = silence;
     this.sockets = sockets;
   }
 
@@ -64,11 +64,14 @@ final class BucketConnections {
       throws StoreException {
     Optional<SSLSocketFactory> sockets =
         authority.isPresent() ? Optional.of(trusting(authority.get())) : Optional.empty();
-    return UrlConnectionHttpClient.create(
-        new BucketConnections(new ProxyVariables(environment), silence, sockets)::open);
+    var connections = new BucketConnections(new ProxyVariables(environment), sockets);
+    return new UploadWatch(
+        limit -> UrlConnectionHttpClient.create(target -> connections.open(target, limit)),
+        silence,
+        LONGEST_DRAIN);
   }
 
-  private HttpURLConnection open(URI target) {
+  private HttpURLConnection open(URI target, Duration silence) {
     try {
       Optional<ProxyVariables.Server> proxy = proxies.toward(target);
       HttpURLConnection connection =
