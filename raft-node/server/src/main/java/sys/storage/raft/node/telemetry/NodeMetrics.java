@@ -1,5 +1,6 @@
 package sys.storage.raft.node.telemetry;
 
+import com.google.common.collect.Sets;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -11,6 +12,8 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,12 +22,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import sys.storage.raft.client.admin.FaultRule;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Notice;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.SafetyMode;
+import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.fault.MemberFaultInjector;
 import sys.storage.raft.node.member.MemberLoad;
 import sys.storage.raft.node.member.RaftMember;
@@ -281,19 +286,31 @@ public final class NodeMetrics {
 
   /** etcd's alert on members that are down counts the values of the label {@code To}. */
   private void watchDroppedByPeer(TransportCounters transport) {
-    Set<String> registered = ConcurrentHashMap.newKeySet();
+    Map<String, FunctionCounter> series = new ConcurrentHashMap<>();
     beforeScrape(
         () -> {
-          for (String peer : transport.peers()) {
-            if (registered.add(peer)) {
-              FunctionCounter.builder(
-                      "etcd.network.peer.sent.failures", transport, it -> it.droppedMessages(peer))
-                  .description(DROPPED)
-                  .tag("To", peer)
-                  .register(registry);
-            }
+          Set<String> peers =
+              node.member().stream()
+                  .flatMap(member -> member.status().configuration().members().stream())
+                  .map(MemberId::name)
+                  .filter(name -> !name.equals(node.self().name()))
+                  .collect(Collectors.toSet());
+          transport.retainPeers(peers);
+          for (String removed : Sets.difference(series.keySet(), peers)) {
+            Optional.ofNullable(series.remove(removed)).ifPresent(registry::remove);
+          }
+          for (String peer : peers) {
+            series.computeIfAbsent(peer, _ -> droppedTo(peer, transport));
           }
         });
+  }
+
+  private FunctionCounter droppedTo(String peer, TransportCounters transport) {
+    return FunctionCounter.builder(
+            "etcd.network.peer.sent.failures", transport, it -> it.droppedMessages(peer))
+        .description(DROPPED)
+        .tag("To", peer)
+        .register(registry);
   }
 
   private void passed(

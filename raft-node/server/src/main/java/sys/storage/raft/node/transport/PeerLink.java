@@ -12,7 +12,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.eclipse.jetty.websocket.api.Callback;
 import org.slf4j.Logger;
@@ -54,7 +53,6 @@ final class PeerLink implements AutoCloseable {
   private final PeerConnector connector;
   private final Duration silenceLimit;
   private final TransportCounters counters;
-  private final LongAdder droppedMessages;
   private final Consumer<MemberId> unreachable;
   private final Consumer<PeerLink> ended;
   private final ArrayBlockingQueue<Message> queue = new ArrayBlockingQueue<>(QUEUE_MESSAGES);
@@ -96,7 +94,6 @@ final class PeerLink implements AutoCloseable {
     this.connector = connector;
     this.silenceLimit = silenceLimit;
     this.counters = counters;
-    this.droppedMessages = counters.droppedFor(peer.name());
     this.unreachable = unreachable;
     this.ended = ended;
   }
@@ -128,7 +125,7 @@ final class PeerLink implements AutoCloseable {
       queued.incrementAndGet();
       if (!queue.offer(message)) {
         queued.decrementAndGet();
-        droppedMessages.increment();
+        counters.dropped(peer.name(), 1);
         unreachable.accept(peer);
       }
     }
@@ -177,7 +174,7 @@ final class PeerLink implements AutoCloseable {
             _ -> {
               // The link's thread notices and logs the closed connection at the next message.
               open.close();
-              droppedMessages.add(messages);
+              counters.dropped(peer.name(), messages);
               turn.release();
               unreachable.accept(peer);
             }));
@@ -284,7 +281,7 @@ final class PeerLink implements AutoCloseable {
   private void drop() {
     int dropped = queue.drainTo(new ArrayList<>());
     queued.addAndGet(-dropped);
-    droppedMessages.add(dropped);
+    counters.dropped(peer.name(), dropped);
   }
 
   @Override

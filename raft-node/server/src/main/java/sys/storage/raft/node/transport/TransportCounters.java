@@ -15,7 +15,8 @@ public final class TransportCounters {
   private final LongAdder sentVoteRequests = new LongAdder();
   private final LongAdder receivedMessages = new LongAdder();
   private final LongAdder receivedBytes = new LongAdder();
-  private final Map<String, LongAdder> droppedMessages = new ConcurrentHashMap<>();
+  private final LongAdder droppedMessages = new LongAdder();
+  private final Map<String, Long> droppedByPeer = new ConcurrentHashMap<>();
   private final LongAdder malformedFrames = new LongAdder();
   private final LongAdder refusedHandshakes = new LongAdder();
 
@@ -37,9 +38,9 @@ public final class TransportCounters {
     receivedBytes.add(bytes);
   }
 
-  /** Returns the counter for the dropped messages to the member with the given name. */
-  LongAdder droppedFor(String peer) {
-    return droppedMessages.computeIfAbsent(peer, _ -> new LongAdder());
+  void dropped(String peer, long messages) {
+    droppedMessages.add(messages);
+    droppedByPeer.merge(peer, messages, Long::sum);
   }
 
   void malformed() {
@@ -78,16 +79,16 @@ public final class TransportCounters {
 
   /** Returns the number of messages that were dropped because the peer was unreachable. */
   public long droppedMessages() {
-    return droppedMessages.values().stream().mapToLong(LongAdder::sum).sum();
+    return droppedMessages.sum();
   }
 
   public long droppedMessages(String peer) {
-    return droppedFor(peer).sum();
+    return droppedByPeer.getOrDefault(peer, 0L);
   }
 
-  /** Returns the names of the members for which this member has had messages. */
-  public Set<String> peers() {
-    return Set.copyOf(droppedMessages.keySet());
+  /** Forgets the counts of all other names. The total stays. */
+  public void retainPeers(Set<String> names) {
+    droppedByPeer.keySet().retainAll(names);
   }
 
   public long malformedFrames() {
