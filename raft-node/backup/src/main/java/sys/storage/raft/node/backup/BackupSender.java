@@ -94,12 +94,14 @@ final class BackupSender {
         report = past.report();
       }
       try (InputStream in = Files.newInputStream(file)) {
+        var progress = new ProgressLog("sending the state to " + member, Files.size(file));
         long at = 0;
         for (byte[] part = in.readNBytes(PART_BYTES);
             part.length > 0;
             part = in.readNBytes(PART_BYTES)) {
           send(member, at, part, pace);
           at += part.length;
+          progress.reached(at);
         }
       }
       return report;

@@ -22,6 +22,7 @@ final class SnapshotDownloadStream extends InputStream {
   private final String member;
   private final SnapshotOffer offer;
   private final TransferThrottle pace;
+  private final ProgressLog progress;
   private final MessageDigest hash = EtcdctlSnapshotFormat.newHash();
   private final CRC32C checksum = new CRC32C();
   private final ByteArrayOutputStream storedChecksum = new ByteArrayOutputStream();
@@ -43,6 +44,7 @@ final class SnapshotDownloadStream extends InputStream {
     this.member = member;
     this.offer = offer;
     this.pace = pace;
+    this.progress = new ProgressLog("copying the snapshot of " + offer.member(), offer.sizeBytes());
     this.filling = EtcdctlSnapshotFormat.filling(offer.sizeBytes(), confirmed);
   }
 
@@ -82,6 +84,7 @@ final class SnapshotDownloadStream extends InputStream {
       part = fetch();
       verifyPart();
       fetched += part.length;
+      progress.reached(fetched);
       hash.update(part);
     } else if (!filled) {
       filled = true;

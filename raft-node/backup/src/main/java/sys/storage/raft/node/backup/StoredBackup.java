@@ -64,6 +64,7 @@ record StoredBackup(BackupStore store, String file, long sizeBytes, Optional<Man
    */
   void read(Taker taker) throws IOException, InterruptedException {
     int partBytes = manifest.map(Manifest::partBytes).orElse(UNCHECKED_PART_BYTES);
+    var progress = new ProgressLog("reading " + file, sizeBytes);
     int number = 0;
     for (long at = 0; at < sizeBytes; number++) {
       byte[] part = store.read(file, at, (int) Math.min(partBytes, sizeBytes - at));
@@ -75,6 +76,7 @@ record StoredBackup(BackupStore store, String file, long sizeBytes, Optional<Man
       }
       taker.take(at, part);
       at += part.length;
+      progress.reached(at);
     }
   }
 

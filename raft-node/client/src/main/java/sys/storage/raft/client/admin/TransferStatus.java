@@ -2,7 +2,6 @@ package sys.storage.raft.client.admin;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import java.util.Locale;
 import java.util.Optional;
 import sys.storage.raft.client.Member;
 
@@ -29,21 +28,11 @@ public record TransferStatus(
    * part before the colon changes only once per percent, or when the transfer stalls.
    */
   public String describe() {
-    return "%d%%%s%s: %s of %s%s"
+    return "%d%%%s%s: %s"
         .formatted(
             100 * bytes / Math.max(1, totalBytes),
             attempt > 1 ? " of attempt " + attempt : "",
             secondsLeft.isEmpty() ? ", waiting" : "",
-            size(bytes),
-            size(totalBytes),
-            secondsLeft
-                .map(left -> " at %s/s, %d s left".formatted(size(bytesPerSecond), left))
-                .orElse(""));
-  }
-
-  private static String size(long count) {
-    return count < 1_000_000
-        ? String.format(Locale.ROOT, "%.1f kB", count / 1e3)
-        : String.format(Locale.ROOT, "%.1f MB", count / 1e6);
+            new TransferProgress(bytes, totalBytes, bytesPerSecond, secondsLeft).describe());
   }
 }

@@ -2,22 +2,34 @@ package sys.storage.raft.node.standby;
 
 import java.io.IOException;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import sys.storage.raft.client.admin.TransferProgress;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 
 /** Loads a snapshot of the primary by proposing it, part by part, to the standby's own log. */
 final class PrimarySnapshotLoader implements AutoCloseable {
 
-  private static final int PART_BYTES = 1 << 20;
+  private static final int SMALLEST_PART_BYTES = 64 << 10;
+  private static final int LARGEST_PART_BYTES = 1 << 20;
+
+  /**
+   * Parts are sized to take about this long. A part that the standby's members do not commit within
+   * the time limit of a write would make the whole load start over.
+   */
+  private static final long PART_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final LocalClusterAccess cluster;
   private final PrimaryClient.Snapshot snapshot;
   private final UUID id;
+  private final long begunNanos;
   private long offset;
+  private int partBytes = SMALLEST_PART_BYTES;
 
   PrimarySnapshotLoader(LocalClusterAccess cluster, PrimaryClient.Snapshot snapshot) {
     this.cluster = cluster;
     this.snapshot = snapshot;
     this.id = cluster.newId();
+    this.begunNanos = cluster.nanos();
   }
 
   /**
@@ -32,18 +44,22 @@ final class PrimarySnapshotLoader implements AutoCloseable {
           new StandbyCommand.LoadEnd(id, offset, snapshot.index(), snapshot.logTimeMillis()));
       return false;
     }
-    byte[] part = snapshot.body().readNBytes((int) Math.min(left, PART_BYTES));
+    long sinceNanos = cluster.nanos();
+    byte[] part = snapshot.body().readNBytes((int) Math.min(left, partBytes));
     if (part.length == 0) {
       throw new IOException("the connection was closed before the snapshot was complete");
     }
     cluster.execute(new StandbyCommand.LoadPart(id, offset, part));
     offset += part.length;
+    int next = cluster.nanos() - sinceNanos < PART_NANOS ? partBytes * 2 : partBytes / 2;
+    partBytes = Math.clamp(next, SMALLEST_PART_BYTES, LARGEST_PART_BYTES);
     return true;
   }
 
   String progress() {
-    return "loading a snapshot of the primary: %d of %d bytes"
-        .formatted(offset, snapshot.bodyBytes());
+    return "loading a snapshot of the primary: "
+        + TransferProgress.after(cluster.nanos() - begunNanos, offset, snapshot.bodyBytes())
+            .describe();
   }
 
   @Override
