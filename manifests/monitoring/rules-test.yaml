@@ -101,6 +101,27 @@ tests:
           - {labels: '{alertname="RaftUnsafeMode"}', value: 1}
           - {labels: '{alertname="RaftImpossibleState"}', value: 1}
           - {labels: '{alertname="RaftOperatorFails"}', value: 1}
+  - name: certificates run out, a clock is wrong and a peer is far away
+    interval: 1m
+    input_series:
+      - {series: 'raft_tls_authority_not_after_seconds{namespace="n", raftcluster="demo", pod="demo-0", file="ca.crt"}', values: '2000000+0x20'}
+      - {series: 'raft_tls_authority_not_after_seconds{namespace="n", raftcluster="fine", pod="fine-0", file="ca.crt"}', values: '3000000+0x20'}
+      - {series: 'raft_tls_client_certificate_remaining_ratio{namespace="n", raftcluster="demo", pod="demo-0"}', values: '0.05+0x20'}
+      - {series: 'raft_tls_client_certificate_remaining_ratio{namespace="n", raftcluster="fine", pod="fine-0"}', values: '0.3+0x20'}
+      - {series: 'raft_peer_clock_offset_seconds{namespace="n", raftcluster="demo", pod="demo-0", peer="p"}', values: '-7200+0x20'}
+      - {series: 'raft_peer_clock_offset_seconds{namespace="n", raftcluster="fine", pod="fine-0", peer="p"}', values: '0.2+0x20'}
+      - {series: 'raft_peer_round_trip_seconds{namespace="n", raftcluster="demo", pod="demo-0", peer="p"}', values: '0.08+0x20'}
+      - {series: 'raft_peer_round_trip_seconds{namespace="n", raftcluster="fine", pod="fine-0", peer="p"}', values: '0.08+0x20'}
+      - {series: 'raft_election_timeout_seconds{namespace="n", raftcluster="demo", pod="demo-0"}', values: '0.3+0x20'}
+      - {series: 'raft_election_timeout_seconds{namespace="n", raftcluster="fine", pod="fine-0"}', values: '1+0x20'}
+    promql_expr_test:
+      - expr: count by (alertname, raftcluster) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="RaftAuthorityRunsOut", raftcluster="demo"}', value: 1}
+          - {labels: '{alertname="RaftClientCertificateRunsOut", raftcluster="demo"}', value: 1}
+          - {labels: '{alertname="RaftClocksDiffer", raftcluster="demo"}', value: 1}
+          - {labels: '{alertname="RaftSlowNetwork", raftcluster="demo"}', value: 1}
   - name: backups fail, and so do the drills with them
     interval: 1m
     input_series:

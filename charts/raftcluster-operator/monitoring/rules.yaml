@@ -111,6 +111,38 @@ spec:
             summary: "The certificate of {{ $labels.pod }} in {{ $labels.namespace }} expires in {{ $value | humanizeDuration }}"
             runbook: docs/repair/alerts.md#raftcertificaterunsout
             runbook_url: docs/repair/alerts.md#raftcertificaterunsout
+        - alert: RaftAuthorityRunsOut
+          expr: min by (namespace, raftcluster, file) (raft_tls_authority_not_after_seconds) - time() < 30 * 86400
+          for: 10m
+          labels: {severity: warning}
+          annotations:
+            summary: "A CA in {{ $labels.file }} of {{ $labels.namespace }}/{{ $labels.raftcluster }} expires in {{ $value | humanizeDuration }}"
+            runbook: docs/repair/alerts.md#raftauthorityrunsout
+            runbook_url: docs/repair/alerts.md#raftauthorityrunsout
+        - alert: RaftClientCertificateRunsOut
+          expr: min by (namespace, raftcluster) (raft_tls_client_certificate_remaining_ratio) < 0.1
+          for: 1m
+          labels: {severity: warning}
+          annotations:
+            summary: "A client of {{ $labels.namespace }}/{{ $labels.raftcluster }} uses a certificate with less than a tenth of its lifetime left"
+            runbook: docs/repair/alerts.md#raftclientcertificaterunsout
+            runbook_url: docs/repair/alerts.md#raftclientcertificaterunsout
+        - alert: RaftClocksDiffer
+          expr: max by (namespace, raftcluster, pod, peer) (abs(raft_peer_clock_offset_seconds)) > 1
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "The clocks of {{ $labels.pod }} and {{ $labels.peer }} in {{ $labels.namespace }} differ by {{ $value | humanizeDuration }}"
+            runbook: docs/repair/alerts.md#raftclocksdiffer
+            runbook_url: docs/repair/alerts.md#raftclocksdiffer
+        - alert: RaftSlowNetwork
+          expr: raft_peer_round_trip_seconds > ignoring (peer) group_left raft_election_timeout_seconds / 5
+          for: 10m
+          labels: {severity: warning}
+          annotations:
+            summary: "A round trip from {{ $labels.pod }} to {{ $labels.peer }} in {{ $labels.namespace }} takes {{ $value | humanizeDuration }}"
+            runbook: docs/repair/alerts.md#raftslownetwork
+            runbook_url: docs/repair/alerts.md#raftslownetwork
         - alert: RaftUnsafeMode
           expr: max by (namespace, raftcluster, mode) (raft_unsafe) == 1
           labels: {severity: warning}

@@ -23,6 +23,10 @@ public record MemberHostNames(Names names, String namespace) {
     return "%s.%s.svc".formatted(names.clientService(), namespace);
   }
 
+  private String readers() {
+    return "%s.%s.svc".formatted(names.readReplicas(), namespace);
+  }
+
   /** The names that a certificate provided by the user must cover. */
   List<String> needed(int members) {
     return Stream.concat(
@@ -39,6 +43,10 @@ public record MemberHostNames(Names names, String namespace) {
         names.clientService() + "." + namespace,
         clients(),
         clients() + ".cluster.local",
+        names.readReplicas(),
+        names.readReplicas() + "." + namespace,
+        readers(),
+        readers() + ".cluster.local",
         "localhost");
   }
 }

@@ -70,6 +70,8 @@ class TlsSecretContentsTest {
     assertThat(MemberHostNames.of(SELF_SIGNED).needed(9))
         .contains("demo-8.demo-peers.default.svc", "demo-client.default.svc")
         .allMatch(host -> CertificateNames.cover(files.certificate(), host));
+    assertThat(CertificateNames.of(files.certificate()))
+        .contains("demo-read", "demo-read.default.svc");
     assertThat(files.notAfter()).isEqualTo(NOW.plus(Duration.ofDays(90)));
     assertThat(files.authorities().getFirst().getNotAfter().toInstant())
         .isEqualTo(NOW.plus(Duration.ofDays(3650)));

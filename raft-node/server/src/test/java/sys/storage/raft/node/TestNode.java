@@ -7,9 +7,12 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.LoggerFactory;
 import sys.storage.harness.patience.FreePorts;
 import sys.storage.harness.patience.Patience;
@@ -169,6 +172,8 @@ public final class TestNode implements AutoCloseable {
     settings.readReplica = addresses.readReplicas.contains(directory.member().name());
     settings.adminSecrets = addresses.adminSecrets;
     settings.tlsDir = addresses.tlsDirs.getOrDefault(directory.member().name(), "");
+    AtomicLong error = addresses.clockErrorMillis(directory.member().name());
+    settings.wallClock = () -> Instant.now().plusMillis(error.get());
     NodeProcess process = NodeProcess.start(directory, faults, settings, options, addresses, fatal);
     addresses.put(directory.member().name(), process);
     return new TestNode(process, !settings.tlsDir.isEmpty(), addresses);
@@ -234,6 +239,7 @@ public final class TestNode implements AutoCloseable {
     private volatile String adminSecrets = "";
     private volatile AdminSecrets secret = AdminSecrets.NONE;
     private final ConcurrentHashMap<String, String> tlsDirs = new ConcurrentHashMap<>();
+    private final Map<String, AtomicLong> clockErrors = new ConcurrentHashMap<>();
     private volatile HttpClient http = HTTP;
     private volatile Optional<String> advertisedClient = Optional.empty();
 
@@ -307,6 +313,15 @@ public final class TestNode implements AutoCloseable {
               name,
               _ -> new Ports(FreePorts.next(), FreePorts.next(), FreePorts.next(), etcdPort()))
           : new Ports(0, 0, 0, etcdPort());
+    }
+
+    /** Moves the wall clock of a node, whether it runs or not. */
+    public void moveClock(String name, Duration by) {
+      clockErrorMillis(name).addAndGet(by.toMillis());
+    }
+
+    private AtomicLong clockErrorMillis(String name) {
+      return clockErrors.computeIfAbsent(name, _ -> new AtomicLong());
     }
 
     /** 0 for none. */

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import sys.storage.raft.client.tls.UnusableFileException.Reason;
 
@@ -47,6 +48,7 @@ public final class MemberCredentials {
   private final KeyManager[] keyManagers;
   private final List<X509Certificate> authorities;
   private final List<X509Certificate> clientAuthorities;
+  private final Instant validUntil;
 
   private MemberCredentials(Map<String, String> files, Instant now)
       throws UnusableFileException, GeneralSecurityException {
@@ -59,6 +61,10 @@ public final class MemberCredentials {
             : List.of();
     this.chain = Certificates.chain(given, authorities, now);
     this.keyManagers = PrivateKeys.keyManagers(key, chain);
+    checkTime(chain.getFirst(), "", now);
+    checkUsage();
+    checkTrust(now);
+    this.validUntil = checkAuthorityDates(now);
   }
 
   /**
@@ -71,11 +77,10 @@ public final class MemberCredentials {
       throws UnusableFileException {
     try {
       var credentials = new MemberCredentials(files, now);
-      checkTime(credentials.chain.getFirst(), "", now);
-      credentials.checkUsage();
-      credentials.checkTrust(now);
       credentials.checkSeparation();
-      TrialHandshake.run(credentials.context(credentials.allAuthorities(), Optional.of(now)));
+      TrialHandshake.run(
+          credentials.context(
+              Authorities.trustManagers(credentials.allAuthorities(), Optional.of(now))));
       return credentials;
     } catch (GeneralSecurityException | SSLException | RuntimeException e) {
       throw refused(
@@ -136,6 +141,19 @@ public final class MemberCredentials {
     }
   }
 
+  private Instant checkAuthorityDates(Instant now)
+      throws UnusableFileException, CertificateException {
+    var trusted = new TrustedAuthorities(authorities);
+    try {
+      return trusted.validUntil(chain, now);
+    } catch (CertificateException e) {
+      for (X509Certificate authority : trusted.namedIn(chain)) {
+        checkTime(authority, "leads to a CA in ca.crt that ", now);
+      }
+      throw e;
+    }
+  }
+
   private void checkSeparation() throws UnusableFileException {
     for (X509Certificate authority : clientAuthorities) {
       if (canCertifyMembers(authority, chain, authorities)) {
@@ -185,6 +203,11 @@ public final class MemberCredentials {
     return chain;
   }
 
+  /** Returns when the certificate, or a CA on which it depends, expires. */
+  public Instant validUntil() {
+    return validUntil;
+  }
+
   public PrivateKey key() {
     return key;
   }
@@ -201,7 +224,7 @@ public final class MemberCredentials {
 
   /** Creates a context that presents the certificate, and trusts only the members' CAs. */
   public SSLContext contextForMembers() {
-    return context(authorities, Optional.empty());
+    return context(authorities);
   }
 
   /**
@@ -209,17 +232,27 @@ public final class MemberCredentials {
    * each other's client ports.
    */
   public SSLContext contextForClients() {
-    return context(allAuthorities(), Optional.empty());
+    return context(allAuthorities());
   }
 
-  private List<X509Certificate> allAuthorities() {
+  /** Returns the CAs of the client ports, which members call too. */
+  public List<X509Certificate> allAuthorities() {
     return Stream.concat(authorities.stream(), clientAuthorities.stream()).toList();
   }
 
-  private SSLContext context(List<X509Certificate> trusted, Optional<Instant> time) {
+  private SSLContext context(List<X509Certificate> trusted) {
+    try {
+      return context(Authorities.trustManagers(trusted, Optional.empty()));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("the JVM lacks a standard security algorithm", e);
+    }
+  }
+
+  /** Creates a context that presents the certificate. */
+  public SSLContext context(TrustManager... trust) {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(keyManagers, Authorities.trustManagers(trusted, time), null);
+      context.init(keyManagers, trust, null);
       return context;
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("the JVM lacks a standard security algorithm", e);

@@ -1,6 +1,8 @@
 package sys.storage.raft.node.adminapi;
 
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import sys.storage.raft.node.admin.AdminOperations;
 import sys.storage.raft.node.admin.ClusterAlarms;
 import sys.storage.raft.node.http.Drainable;
@@ -23,6 +25,7 @@ public final class AdminPort implements Drainable, AutoCloseable {
    * @param backups the routes that take and restore backups
    * @param log the route that serves the log to the archive
    * @param faults the routes for fault injection
+   * @param reports what other members read from this one, by path
    * @param tls empty if the member does not use TLS
    */
   public AdminPort(
@@ -34,7 +37,7 @@ public final class AdminPort implements Drainable, AutoCloseable {
       LogRoutes log,
       ClusterRoleRoutes roles,
       FaultRoutes faults,
-      AdvertisedUrls advertised,
+      Map<String, Supplier<Object>> reports,
       MemoryAccount account,
       Optional<NodeTls> tls,
       String bindAddress,
@@ -54,7 +57,9 @@ public final class AdminPort implements Drainable, AutoCloseable {
               log.addTo(config.routes);
               roles.addTo(config.routes);
               faults.addTo(config.routes);
-              config.routes.get(AdvertisedUrls.PATH, ctx -> AdminJsonCodec.write(ctx, advertised));
+              reports.forEach(
+                  (path, report) ->
+                      config.routes.get(path, ctx -> AdminJsonCodec.write(ctx, report.get())));
             });
   }
 

@@ -19,6 +19,7 @@ import sys.storage.raft.node.page.ClusterFeed;
 import sys.storage.raft.node.page.MemberFeed;
 import sys.storage.raft.node.standby.MemberClusterAccess;
 import sys.storage.raft.node.standbylink.StandbyRoutes;
+import sys.storage.raft.node.state.auth.Tokens;
 import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.stream.StreamRoute;
@@ -60,6 +61,7 @@ public final class ApiPort implements Drainable, AutoCloseable {
   public ApiPort(
       MemberClusterAccess cluster,
       Passwords passwords,
+      Tokens tokens,
       ClientLog clientLog,
       PeerAddresses addresses,
       NodeHttpClient calls,
@@ -90,7 +92,7 @@ public final class ApiPort implements Drainable, AutoCloseable {
     RequestMetrics.watches(metrics.registry(), "http", watch::open);
     var streams = new StreamMetrics(metrics.registry());
 
-    var users = new RequestAuth(state, passwords);
+    var users = new RequestAuth(state, passwords, tokens);
     var fastPath =
         new FastPathKvHandler(
             node, state, account.pool(Share.REQUESTS), gate, drain, metrics, store, users);

@@ -66,9 +66,9 @@ final class CallerAuthenticator implements ServerInterceptor {
   /**
    * @param tls provides the client certificates; empty if the port accepts only plain text
    */
-  CallerAuthenticator(ReadableRights state, Optional<OptionalTlsNegotiator> tls) {
+  CallerAuthenticator(ReadableRights state, Tokens tokens, Optional<OptionalTlsNegotiator> tls) {
     this.state = state;
-    this.tokens = new Tokens(() -> state.secret().keyPrefix());
+    this.tokens = tokens;
     this.tls = tls;
   }
 
@@ -152,8 +152,8 @@ final class CallerAuthenticator implements ServerInterceptor {
 
   /**
    * Returns the token to send with a forwarded call. If this member can identify the caller, it
-   * signs a new token. The leader might reject the original token as expired, because using a token
-   * extends its lifetime only on the member that received the call.
+   * signs a new token. The leader might reject the original token as expired, because it learns of
+   * the uses on other members only later.
    */
   private Optional<String> forLeader(Presented shown) {
     Accounts accounts = state.rights().accounts();

@@ -22,6 +22,7 @@ import sys.storage.raft.node.http.StartupGate;
 import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.state.auth.Tokens;
 import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.NodeMetrics;
@@ -75,6 +76,7 @@ public final class EtcdPort implements Drainable, AutoCloseable {
       StartupGate gate,
       CallRelay relay,
       Passwords passwords,
+      Tokens tokens,
       ClientLog clientLog,
       Optional<NodeTls> tls,
       NodeMetrics metrics,
@@ -86,7 +88,7 @@ public final class EtcdPort implements Drainable, AutoCloseable {
     NodeView node = store.node();
     var self = new LocalMember(node);
     Optional<OptionalTlsNegotiator> channels = tls.map(OptionalTlsNegotiator::new);
-    var authenticator = new CallerAuthenticator(state, channels);
+    var authenticator = new CallerAuthenticator(state, tokens, channels);
     EventLoopGroup threads = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     var router = new EtcdRequestRouter(store, relay, authenticator);
     var commands = new CommandSubmitter(store, router, authenticator, threads);

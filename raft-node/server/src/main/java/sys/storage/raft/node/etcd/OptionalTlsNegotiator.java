@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
 import sys.storage.raft.node.rpc.SlowClients;
 import sys.storage.raft.node.tls.CallerKind;
 import sys.storage.raft.node.tls.NodeTls;
+import sys.storage.raft.node.tls.VerifyingEngine;
 
 /**
  * Handles TLS for each connection, as the first handler of its Netty pipeline. Plain text is also
@@ -42,6 +42,8 @@ final class OptionalTlsNegotiator {
    * the node starts to ask for client certificates.
    */
   private final Set<Channel> unasked = ConcurrentHashMap.newKeySet();
+
+  private final Map<Channel, VerifyingEngine> engines = new ConcurrentHashMap<>();
 
   /** The TLS session of each connection, for looking up client certificates. */
   private final Map<AddressPair, SSLSession> sessions = new ConcurrentHashMap<>();
@@ -73,9 +75,15 @@ final class OptionalTlsNegotiator {
 
   /**
    * Closes the connections that the node's current TLS settings no longer allow. Call this
-   * periodically, because the settings come from files that can change.
+   * periodically, because the settings come from files that can change, and certificates expire.
    */
   void endForbidden() {
+    engines.forEach(
+        (connection, engine) -> {
+          if (engine.hasLapsed()) {
+            SlowClients.disconnect(connection);
+          }
+        });
     if (node.isRequired()) {
       plain.forEach(SlowClients::disconnect);
     }
@@ -93,7 +101,9 @@ final class OptionalTlsNegotiator {
     if (!node.asksClients()) {
       keep(unasked, connection);
     }
-    SSLEngine engine = node.callOf(CallerKind.ETCD_CLIENTS);
+    VerifyingEngine engine = node.callOf(CallerKind.ETCD_CLIENTS);
+    engines.put(connection, engine);
+    var _ = connection.closeFuture().addListener(_ -> engines.remove(connection));
     SSLParameters parameters = engine.getSSLParameters();
     parameters.setApplicationProtocols(PROTOCOLS);
     engine.setSSLParameters(parameters);

@@ -25,8 +25,8 @@ public final class ClientCertificates {
   }
 
   /**
-   * Returns the client's certificate, if any. The TLS handshake has already verified that a trusted
-   * certificate authority signed it.
+   * Returns the client's certificate, if any. The TLS engine passes a request on only while that
+   * certificate is valid and trusted.
    */
   public static Optional<X509Certificate> of(HttpServletRequest request) {
     return of(ServletContextRequest.getServletContextRequest(request));

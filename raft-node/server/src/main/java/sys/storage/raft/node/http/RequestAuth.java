@@ -42,9 +42,9 @@ public final class RequestAuth {
   private final Passwords passwords;
   private final Tokens tokens;
 
-  public RequestAuth(ReadableRights state, Passwords passwords) {
+  public RequestAuth(ReadableRights state, Passwords passwords, Tokens tokens) {
     this.state = state;
-    this.tokens = new Tokens(() -> state.secret().keyPrefix());
+    this.tokens = tokens;
     this.passwords = passwords;
   }
 
@@ -176,7 +176,7 @@ public final class RequestAuth {
    * Returns the {@code Authorization} header for a request that is forwarded to the leader. The
    * header carries a newly signed token instead of the client's credentials. The client's own token
    * is not passed on because the leader might consider it expired: each use extends a token's
-   * lifetime, but only on the member that the client calls.
+   * lifetime, but the other members learn of that only later.
    */
   public Optional<String> authorization(Context ctx) {
     Optional<String> shown = RequestParser.header(ctx, "Authorization");

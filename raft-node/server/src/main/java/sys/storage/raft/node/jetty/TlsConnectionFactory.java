@@ -17,6 +17,7 @@ import org.eclipse.jetty.server.DetectorConnectionFactory;
 import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import sys.storage.raft.node.tls.PortTls;
+import sys.storage.raft.node.tls.VerifyingEngine;
 
 /**
  * Accepts TLS connections, and detects plain-text connections on the same port. A plain-text
@@ -74,6 +75,7 @@ final class TlsConnectionFactory extends DetectorConnectionFactory {
         endForbidden(plain, tls.refusesPlainText());
         endForbidden(handshakes.unasked, tls.asksClients());
         handshakes.endSlowOnes();
+        handshakes.endLapsedOnes();
       }
     } catch (InterruptedException e) {
       // The port is closing.
@@ -96,6 +98,7 @@ final class TlsConnectionFactory extends DetectorConnectionFactory {
 
     private final PortTls tls;
     private final Map<SSLEngine, PendingHandshake> begun = new ConcurrentHashMap<>();
+    private final Map<EndPoint, VerifyingEngine> engines = new ConcurrentHashMap<>();
 
     /**
      * Connections whose handshake did not ask for a client certificate. Their clients cannot
@@ -117,6 +120,7 @@ final class TlsConnectionFactory extends DetectorConnectionFactory {
       if (!tls.asksClients()) {
         unasked.add(connection);
       }
+      engines.put(connection, (VerifyingEngine) engine);
       begun.put(engine, new PendingHandshake(connection, System.nanoTime()));
       SslConnection made = super.newSslConnection(connector, connection, engine);
       made.addHandshakeListener(this);
@@ -131,6 +135,16 @@ final class TlsConnectionFactory extends DetectorConnectionFactory {
     @Override
     public void handshakeFailed(Event event, Throwable failure) {
       begun.remove(event.getSSLEngine());
+    }
+
+    private void endLapsedOnes() {
+      engines.keySet().removeIf(connection -> !connection.isOpen());
+      engines.forEach(
+          (connection, engine) -> {
+            if (engine.hasLapsed()) {
+              connection.close();
+            }
+          });
     }
 
     private void endSlowOnes() {

@@ -2,6 +2,7 @@ package sys.storage.raft.node.process;
 
 import java.time.Duration;
 import java.util.List;
+import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.admin.ClusterAlarms;
 import sys.storage.raft.node.admin.PeriodicCheck;
 import sys.storage.raft.node.admin.SplitRestoreDetector;
@@ -46,12 +47,23 @@ final class BackgroundWork implements AutoCloseable {
                 new SnapshotScrubber(node)::check),
             PeriodicCheck.start(
                 "advertised-urls", CHECK_INTERVAL, () -> engine.addresses.askPeers(reports)),
+            PeriodicCheck.start("clocks-and-tokens", CHECK_INTERVAL, this::compareWithPeers),
             PeriodicCheck.start("split-restore", CHECK_INTERVAL, split::check));
     warning = UnsafeModeWarningLogger.start(options.safetyMode());
   }
 
   StartupGate gate() {
     return catchUp.gate();
+  }
+
+  private void compareWithPeers() throws InterruptedException {
+    List<MemberId> others =
+        engine.node.view().stream()
+            .flatMap(member -> member.status().configuration().members().stream())
+            .filter(member -> !member.equals(engine.node.self()))
+            .toList();
+    List<MemberId> reachable = engine.clocks.measure(others);
+    engine.tokenUses.ask(reachable);
   }
 
   ClusterAlarms alarms() {

@@ -46,6 +46,7 @@ record ClientPorts(ApiPort api, Optional<EtcdPort> etcd, ShutdownDrain drain)
         new ApiPort(
             engine.standby.cluster(),
             passwords,
+            engine.tokens,
             clientLog,
             engine.addresses,
             engine.calls,
@@ -72,6 +73,7 @@ record ClientPorts(ApiPort api, Optional<EtcdPort> etcd, ShutdownDrain drain)
                     background.gate(),
                     new GrpcLeaderForwarder(engine.store, engine.addresses, tls),
                     passwords,
+                    engine.tokens,
                     clientLog,
                     tls,
                     engine.metrics,

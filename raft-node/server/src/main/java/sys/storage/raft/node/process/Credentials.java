@@ -7,7 +7,9 @@ import java.util.stream.Stream;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.tls.UnusableFileException;
 import sys.storage.raft.node.adminapi.AdminAuthenticator;
+import sys.storage.raft.node.clock.ClusterClock;
 import sys.storage.raft.node.settings.NodeSettings;
+import sys.storage.raft.node.telemetry.CertificateMetrics;
 import sys.storage.raft.node.telemetry.NodeMetrics;
 import sys.storage.raft.node.telemetry.RefusedFileMetrics;
 import sys.storage.raft.node.tls.NodeTls;
@@ -16,18 +18,22 @@ import sys.storage.raft.node.tls.NodeTls;
  * The certificates and secrets of a member, which follow their files while it runs.
  *
  * @param tls empty if the member does not use TLS
+ * @param clock the time by which certificates and tokens are judged
  */
-record Credentials(Optional<NodeTls> tls, AdminAuthenticator admin) implements AutoCloseable {
+record Credentials(Optional<NodeTls> tls, AdminAuthenticator admin, ClusterClock clock)
+    implements AutoCloseable {
 
   static Credentials open(NodeSettings settings) throws IOException {
     Optional<Path> directory = settings.tlsDir();
+    var clock = new ClusterClock(settings.wallClock, System::nanoTime);
     return new Credentials(
-        directory.isPresent() ? Optional.of(NodeTls.open(directory.get())) : Optional.empty(),
-        new AdminAuthenticator(settings.adminSecrets()));
+        directory.isPresent() ? Optional.of(NodeTls.open(directory.get(), clock)) : Optional.empty(),
+        new AdminAuthenticator(settings.adminSecrets()),
+        clock);
   }
 
   void showIn(NodeMetrics metrics) {
-    tls.ifPresent(it -> metrics.watchCertificate(() -> it.notAfter().getEpochSecond()));
+    tls.ifPresent(it -> CertificateMetrics.register(metrics.registry(), it));
     RefusedFileMetrics.registerAdminSecrets(metrics.registry(), admin::problem);
     tls.ifPresent(it -> RefusedFileMetrics.registerTls(metrics.registry(), it::problem));
   }

@@ -14,11 +14,13 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.admin.FeatureLevelUpgrader;
 import sys.storage.raft.node.adminapi.PeerAdminClient;
+import sys.storage.raft.node.clock.ClockProbe;
 import sys.storage.raft.node.directory.DataDirectory;
 import sys.storage.raft.node.export.ArchiveSource;
 import sys.storage.raft.node.fault.MemberFaultInjector;
 import sys.storage.raft.node.jetty.NodeHttpClient;
 import sys.storage.raft.node.lease.StoredLeases;
+import sys.storage.raft.node.login.TokenExchange;
 import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberDependencies;
 import sys.storage.raft.node.member.MemberListener;
@@ -34,11 +36,13 @@ import sys.storage.raft.node.standby.MemberClusterAccess;
 import sys.storage.raft.node.standby.StandbyFiles;
 import sys.storage.raft.node.standbylink.StandbyLink;
 import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.auth.Tokens;
 import sys.storage.raft.node.state.history.HistoryPins;
 import sys.storage.raft.node.state.history.HistoryRetention;
 import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.state.settings.MemoryLimit;
 import sys.storage.raft.node.store.Store;
+import sys.storage.raft.node.telemetry.ClockMetrics;
 import sys.storage.raft.node.telemetry.MemoryMetrics;
 import sys.storage.raft.node.telemetry.NodeMetrics;
 import sys.storage.raft.node.telemetry.StandbyMetrics;
@@ -68,6 +72,9 @@ final class Engine implements AutoCloseable {
   final NodeHttpClient calls;
   final PeerAdminClient reports;
   final FeatureLevelUpgrader levels;
+  final ClockProbe clocks;
+  final Tokens tokens;
+  final TokenExchange tokenUses;
   final Store store;
   final StandbyLink standby;
   final SafetyViolations violations = new SafetyViolations();
@@ -123,6 +130,9 @@ final class Engine implements AutoCloseable {
         faults.map(injected -> injected.sending(network)).orElse(network);
     calls = new NodeHttpClient(credentials.tls());
     reports = new PeerAdminClient(addresses, calls, credentials.admin());
+    clocks = new ClockProbe(credentials.clock(), reports);
+    tokens = new Tokens(() -> state.secret().keyPrefix(), credentials.clock()::millis);
+    tokenUses = new TokenExchange(tokens, reports, credentials.clock());
     levels =
         new FeatureLevelUpgrader(
             node, state, options.state(), reports, options.stateComparisonInterval());
@@ -169,6 +179,7 @@ final class Engine implements AutoCloseable {
 
   private void registerMetrics() {
     MemoryMetrics.register(metrics.registry(), account);
+    ClockMetrics.register(metrics, clocks, options.core().electionTimeoutNanos());
     StandbyMetrics.register(metrics.registry(), standby::status);
     metrics.watchPeerSecret(peerSecret::isInEffect);
     metrics.watch(transport.counters());

@@ -1,15 +1,19 @@
 package sys.storage.raft.node.process;
 
 import java.io.IOException;
+import java.util.Map;
 import sys.storage.raft.node.admin.AdminOperations;
 import sys.storage.raft.node.admin.ClusterAlarms;
 import sys.storage.raft.node.admin.MemberStatusBuilder;
 import sys.storage.raft.node.adminapi.AdminPort;
+import sys.storage.raft.node.adminapi.AdvertisedUrls;
 import sys.storage.raft.node.adminapi.BackupRoutes;
 import sys.storage.raft.node.adminapi.ClusterRoleRoutes;
 import sys.storage.raft.node.adminapi.FaultRoutes;
 import sys.storage.raft.node.adminapi.LogRoutes;
+import sys.storage.raft.node.clock.ClockProbe;
 import sys.storage.raft.node.jetty.HttpPort;
+import sys.storage.raft.node.login.TokenExchange;
 import sys.storage.raft.node.settings.NodeSettings;
 import sys.storage.raft.node.transport.PeerSecretRequirement;
 
@@ -50,7 +54,10 @@ record InternalPorts(HttpPort peer, AdminPort admin, PeerSecretRequirement peerS
                             engine.node.self(),
                             engine.send,
                             () -> engine.directory.disk().syncDirectory(engine.directory.root())))),
-            engine.addresses.own(),
+            Map.of(
+                AdvertisedUrls.PATH, engine.addresses::own,
+                ClockProbe.PATH, engine.clocks::report,
+                TokenExchange.PATH, engine.tokenUses::report),
             engine.account,
             credentials.tls(),
             settings.bindAddress,

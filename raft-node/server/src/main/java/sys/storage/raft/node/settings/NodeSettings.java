@@ -6,6 +6,7 @@ import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -277,6 +278,9 @@ public final class NodeSettings {
           "Log format: text, or json (one object per line, for log collectors). RAFT_LOG_FORMAT;"
               + " default text.")
   public String logFormat = "text";
+
+  /** The machine's clock, as credentials see it. No flag sets it. */
+  public InstantSource wallClock = InstantSource.system();
 
   public Optional<Path> adminSecrets() {
     return adminSecrets.isEmpty() ? Optional.empty() : Optional.of(Path.of(adminSecrets));

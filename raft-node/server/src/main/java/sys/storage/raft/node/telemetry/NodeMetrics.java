@@ -256,17 +256,6 @@ public final class NodeMetrics {
         TransportCounters::sentVoteRequests);
   }
 
-  /**
-   * Exports the expiry time of the member's certificate.
-   *
-   * @param seconds supplies the expiry time in seconds since 1970
-   */
-  public void watchCertificate(Supplier<Number> seconds) {
-    Gauge.builder("raft.tls.certificate.not.after.seconds", seconds)
-        .description("Expiry time of this member's certificate, in seconds since the Unix epoch")
-        .register(registry);
-  }
-
   /** Exports the number of detected safety violations. */
   public void watch(SafetyViolations violations) {
     FunctionCounter.builder("raft.violations", violations, SafetyViolations::count)

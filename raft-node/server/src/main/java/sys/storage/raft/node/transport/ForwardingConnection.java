@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.eclipse.jetty.websocket.api.Callback;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,9 @@ import sys.storage.raft.node.store.Store;
  * <p>Silence can mean a dead path or a paused leader, and closing the connection makes the outcome
  * of every pending write unknown. A silent connection therefore first asks for a successor. If the
  * leader accepts that one, the path was at fault, and the successor takes over.
+ *
+ * <p>A successor also takes over when this member renews its certificate, because the leader will
+ * cut this connection once the former certificate expires or loses its CA.
  */
 public final class ForwardingConnection extends PongListener implements LeaderAccess.Link {
 
@@ -40,6 +44,7 @@ public final class ForwardingConnection extends PongListener implements LeaderAc
       Duration.ofMillis(2 * Store.TIMEOUT_MILLIS);
 
   private final MemberId leader;
+  private final BooleanSupplier renewed;
   private final Runnable whileSuspect;
   private final AtomicLong nextId = new AtomicLong();
   private final Map<Long, Pending> asked = new ConcurrentHashMap<>();
@@ -60,9 +65,11 @@ public final class ForwardingConnection extends PongListener implements LeaderAc
   /**
    * @param whileSuspect runs repeatedly while the connection needs a successor; must not block
    */
-  ForwardingConnection(MemberId leader, MemoryAccount account, Runnable whileSuspect) {
+  ForwardingConnection(
+      MemberId leader, MemoryAccount account, BooleanSupplier renewed, Runnable whileSuspect) {
     this.outbox = new Outbox(this::write, account, this::close);
     this.leader = leader;
+    this.renewed = renewed;
     this.whileSuspect = whileSuspect;
   }
 
@@ -73,7 +80,7 @@ public final class ForwardingConnection extends PongListener implements LeaderAc
 
   @Override
   void onLook(Duration silence) {
-    suspect = silence.compareTo(SUSPECT_AFTER) >= 0;
+    suspect = silence.compareTo(SUSPECT_AFTER) >= 0 || renewed.getAsBoolean();
     if (successor.isPresent() && asked.isEmpty()) {
       close();
     } else if (successor.isEmpty() && suspect) {
@@ -96,7 +103,7 @@ public final class ForwardingConnection extends PongListener implements LeaderAc
    * requests. Pending writes stay, because the leader may have received them.
    */
   void handOverTo(ForwardingConnection next) {
-    if (isOpen()) {
+    if (isOpen() && !renewed.getAsBoolean()) {
       log.info("the connection to {} is silent, so requests use a new one", leader.name());
     }
     // These go ahead of new writes, which may block a path that drops large packets again.

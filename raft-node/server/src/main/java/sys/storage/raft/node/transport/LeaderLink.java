@@ -81,7 +81,9 @@ public final class LeaderLink implements LeaderAccess, AutoCloseable {
   }
 
   private void open(UUID clusterId, MemberId leader, Target target) {
-    var fresh = new ForwardingConnection(leader, account, () -> startOpening(clusterId, leader, target));
+    var fresh =
+        new ForwardingConnection(
+            leader, account, connector.renewal(), () -> startOpening(clusterId, leader, target));
     Missing missing = Missing.NOT_CONNECTED;
     try {
       fresh.opened(connector.connect(clusterId, leader, HttpRoute.ASK.path(), fresh));

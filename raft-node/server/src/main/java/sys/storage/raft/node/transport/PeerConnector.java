@@ -9,11 +9,13 @@ import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.websocket.api.Callback;
 import org.eclipse.jetty.websocket.api.Session;
 import org.eclipse.jetty.websocket.client.ClientUpgradeRequest;
 import org.eclipse.jetty.websocket.client.WebSocketClient;
+import sys.storage.raft.client.tls.MemberCredentials;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.jetty.BudgetedThreadPool;
@@ -139,6 +141,12 @@ final class PeerConnector implements AutoCloseable {
 
   private URI spoken(URI address) {
     return tls.map(node -> node.toward(address)).orElse(address);
+  }
+
+  /** Returns a test of whether this member has loaded other TLS files since this call. */
+  BooleanSupplier renewal() {
+    Optional<MemberCredentials> before = tls.map(NodeTls::credentials);
+    return () -> !tls.map(NodeTls::credentials).equals(before);
   }
 
   /**

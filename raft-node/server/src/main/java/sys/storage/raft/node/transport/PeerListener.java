@@ -5,7 +5,6 @@ import io.javalin.http.Context;
 import io.javalin.websocket.WsConfig;
 import io.javalin.websocket.WsContext;
 import java.nio.ByteBuffer;
-import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
@@ -271,19 +270,16 @@ final class PeerListener {
 
   /**
    * Returns why the certificate is not valid for the member that the caller claims to be, or empty
-   * if it is valid. Expiry is checked here because TLS skips that check when it resumes a session.
+   * if it is valid.
    */
   private Optional<String> strangerIn(X509Certificate certificate, String from) {
     try {
-      certificate.checkValidity();
       String host = addresses.peer(MemberId.parse(from)).getHost();
       return CertificateNames.cover(certificate, host)
           ? Optional.empty()
           : Optional.of(
               "member '%s' has the host %s, but its certificate is for %s"
                   .formatted(from, host, CertificateNames.of(certificate).toList()));
-    } catch (CertificateException e) {
-      return Optional.of("the certificate of '%s' has expired or is not yet valid".formatted(from));
     } catch (IllegalArgumentException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }

@@ -1,6 +1,5 @@
 package sys.storage.raft.node.backup;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
 import static sys.storage.raft.node.testing.TestCluster.PATIENCE;
@@ -14,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.Json;
@@ -154,7 +154,7 @@ class BackupEvidenceTest {
 
   private static String token(KeyValueState state, ByteString secret) {
     Accounts accounts = state.rights().accounts();
-    return new Tokens(() -> secret).sign(accounts, accounts.caller(Accounts.ROOT));
+    return new Tokens(() -> secret, System::currentTimeMillis).sign(accounts, accounts.caller(Accounts.ROOT));
   }
 
   private static int read(TestNode node, String token) throws Exception {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ class CertificateDirectoriesTest {
 
   private LoadedTlsConfig load(Map<String, String> files) throws IOException {
     directories.write(directory, files);
-    return LoadedTlsConfig.of(TlsDirectory.read(directory));
+    return LoadedTlsConfig.of(TlsDirectory.read(directory), InstantSource.system());
   }
 
   @Test

@@ -1,8 +1,7 @@
 package sys.storage.raft.node.tls;
 
 import java.security.cert.X509Certificate;
-import java.time.Instant;
-import javax.net.ssl.SSLContext;
+import java.time.InstantSource;
 import sys.storage.raft.client.tls.MemberCredentials;
 import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raft.client.tls.TlsMode;
@@ -16,40 +15,33 @@ import sys.storage.raft.client.tls.UnusableFileException.Reason;
  *
  * @param forMembers trusts only the members' CAs
  * @param forClients also trusts the clients' CAs
- * @param certificate this member's certificate
  * @param clientCertificates whether clients must present a certificate too
  */
 record LoadedTlsConfig(
     TlsDirectory source,
-    SSLContext forMembers,
-    SSLContext forClients,
-    X509Certificate certificate,
+    TrustDomain forMembers,
+    TrustDomain forClients,
+    MemberCredentials credentials,
     TlsMode mode,
     boolean clientCertificates) {
-
-  /**
-   * A client that reconnects within this time can resume its TLS session, which skips the exchange
-   * of certificates.
-   */
-  private static final int SESSION_SECONDS = 3_600;
 
   /**
    * Validates the files.
    *
    * @throws UnusableFileException when a file is invalid, or the files do not match each other
    */
-  static LoadedTlsConfig of(TlsDirectory source) throws UnusableFileException {
+  static LoadedTlsConfig of(TlsDirectory source, InstantSource clock) throws UnusableFileException {
     try {
       String mode =
           word(source, TlsFiles.MODE, TlsMode.REQUIRED.wireName(), TlsMode.BOTH.wireName());
       String clients =
           word(source, TlsFiles.CLIENT_CERTIFICATES, TlsFiles.OPTIONAL, TlsFiles.REQUIRED);
-      var credentials = MemberCredentials.check(source.files(), Instant.now());
+      var credentials = MemberCredentials.check(source.files(), clock.instant());
       return new LoadedTlsConfig(
           source,
-          resumable(credentials.contextForMembers()),
-          resumable(credentials.contextForClients()),
-          credentials.chain().getFirst(),
+          new TrustDomain(credentials, credentials.authorities(), clock),
+          new TrustDomain(credentials, credentials.allAuthorities(), clock),
+          credentials,
           TlsMode.of(mode),
           clients.equals(TlsFiles.REQUIRED));
     } catch (UnusableFileException e) {
@@ -68,12 +60,11 @@ record LoadedTlsConfig(
     return word;
   }
 
-  private static SSLContext resumable(SSLContext context) {
-    context.getServerSessionContext().setSessionTimeout(SESSION_SECONDS);
-    return context;
+  X509Certificate certificate() {
+    return credentials.chain().getFirst();
   }
 
-  SSLContext contextFor(CallerKind callers) {
+  TrustDomain trustFor(CallerKind callers) {
     return switch (callers) {
       case MEMBERS, ADMINISTRATORS -> forMembers;
       case CLIENTS, ETCD_CLIENTS -> forClients;
@@ -85,8 +76,8 @@ record LoadedTlsConfig(
   public String toString() {
     return "certificate of %s, valid until %s; mode %s%s"
         .formatted(
-            certificate.getSubjectX500Principal(),
-            certificate.getNotAfter().toInstant(),
+            certificate().getSubjectX500Principal(),
+            certificate().getNotAfter().toInstant(),
             mode.wireName(),
             clientCertificates ? ", clients must present certificates" : "");
   }

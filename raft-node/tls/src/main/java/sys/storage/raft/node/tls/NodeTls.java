@@ -4,18 +4,21 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raft.client.tls.MemberCredentials;
 import sys.storage.raft.client.tls.TlsMode;
 import sys.storage.raft.client.tls.UnusableFileException;
 
 /**
- * The member's certificate and TLS mode. The files are checked for changes every second. New files
- * apply to new connections. Unusable files are reported, and the previous configuration stays in
+ * The member's certificate and TLS mode. The files are checked for changes every second. A new
+ * certificate applies to new connections, and new CAs to open ones too.
+ * Unusable files are reported, and the previous configuration stays in
  * use. Thread-safe.
  */
 public final class NodeTls implements AutoCloseable {
@@ -29,12 +32,16 @@ public final class NodeTls implements AutoCloseable {
 
   private final PlaintextPortCache members = new PlaintextPortCache();
   private final FileWatch watch = new FileWatch("the new TLS files were rejected: ", this::reload);
+  private final InstantSource clock;
+  private final ClientCertificateWatch clients;
   private volatile LoadedTlsConfig identity;
 
   /** Only the watch's thread uses this field. */
   private boolean expiryLogged;
 
-  private NodeTls(LoadedTlsConfig identity) {
+  private NodeTls(LoadedTlsConfig identity, InstantSource clock) {
+    this.clock = clock;
+    this.clients = new ClientCertificateWatch(clock);
     this.identity = identity;
   }
 
@@ -44,7 +51,12 @@ public final class NodeTls implements AutoCloseable {
    * @throws UnusableFileException when the files cannot be used
    */
   public static NodeTls open(Path directory) throws UnusableFileException {
-    var opened = new NodeTls(LoadedTlsConfig.of(TlsDirectory.read(directory)));
+    return open(directory, InstantSource.system());
+  }
+
+  /** Like {@link #open(Path)}, with the clock by which all certificates are judged. */
+  public static NodeTls open(Path directory, InstantSource clock) throws UnusableFileException {
+    var opened = new NodeTls(LoadedTlsConfig.of(TlsDirectory.read(directory), clock), clock);
     opened.watch.start();
     log.info("TLS: {}", opened.identity);
     return opened;
@@ -60,18 +72,18 @@ public final class NodeTls implements AutoCloseable {
       found = TlsDirectory.read(before.path());
     }
     if (!found.equals(identity.source())) {
-      identity = LoadedTlsConfig.of(found);
+      identity = LoadedTlsConfig.of(found, clock);
       log.info("TLS: loaded new files: {}", identity);
     }
   }
 
   private void logExpiry() {
-    boolean expired = Instant.now().isAfter(notAfter());
+    boolean expired = clock.instant().isAfter(credentials().validUntil());
     if (expired && !expiryLogged) {
       log.warn(
-          "the certificate of this member expired at {}, so clients and members refuse it:"
-              + " renew the files in {}",
-          notAfter(),
+          "the certificate of this member, or one of its CAs, expired at {}, so clients and"
+              + " members refuse it: renew the files in {}",
+          credentials().validUntil(),
           identity.source().path());
     }
     expiryLogged = expired;
@@ -101,9 +113,18 @@ public final class NodeTls implements AutoCloseable {
     return identity.certificate().getNotAfter().toInstant();
   }
 
+  /** Returns the files in use. Each reload creates a new object. */
+  public MemberCredentials credentials() {
+    return identity.credentials();
+  }
+
+  public ClientCertificateWatch clients() {
+    return clients;
+  }
+
   /** Returns the context for calls to other members. Each reload creates a new context. */
   public SSLContext context() {
-    return identity.forMembers();
+    return identity.forMembers().context();
   }
 
   /** Creates a client engine for a call to a member, whose certificate must match the host. */
@@ -114,19 +135,26 @@ public final class NodeTls implements AutoCloseable {
     parameters.setProtocols(PROTOCOLS);
     parameters.setEndpointIdentificationAlgorithm("HTTPS");
     engine.setSSLParameters(parameters);
-    return engine;
+    return new VerifyingEngine(engine, () -> identity.forMembers(), clock, (_, _) -> {});
   }
 
   /** Creates a server engine for an incoming connection. */
-  public SSLEngine callOf(CallerKind callers) {
+  public VerifyingEngine callOf(CallerKind callers) {
     LoadedTlsConfig present = identity;
-    SSLEngine engine = present.contextFor(callers).createSSLEngine();
+    SSLEngine engine = present.trustFor(callers).context().createSSLEngine();
     engine.setUseClientMode(false);
     SSLParameters parameters = engine.getSSLParameters();
     parameters.setProtocols(PROTOCOLS);
     callers.ask(parameters, present.clientCertificates());
     engine.setSSLParameters(parameters);
-    return engine;
+    return new VerifyingEngine(
+        engine,
+        () -> identity.trustFor(callers),
+        clock,
+        switch (callers) {
+          case CLIENTS, ETCD_CLIENTS -> clients::used;
+          case MEMBERS, ADMINISTRATORS -> (_, _) -> {};
+        });
   }
 
   /**

@@ -1,7 +1,5 @@
 package sys.storage.raft.node.tls;
 
-import javax.net.ssl.SSLEngine;
-
 /**
  * The TLS configuration of one port.
  *
@@ -10,7 +8,7 @@ import javax.net.ssl.SSLEngine;
 public record PortTls(NodeTls node, CallerKind callers) {
 
   /** Creates a server engine for an incoming connection. */
-  public SSLEngine engine() {
+  public VerifyingEngine engine() {
     return node.callOf(callers);
   }
 

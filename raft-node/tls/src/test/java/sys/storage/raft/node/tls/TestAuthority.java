@@ -16,6 +16,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
@@ -44,13 +45,37 @@ public final class TestAuthority {
   private final AtomicLong serial = new AtomicLong();
   private final X509Certificate certificate;
 
+  /** What a holder presents after its own certificate. */
+  private final List<X509Certificate> intermediates;
+
   public TestAuthority(String name) {
+    this(name, Instant.now().plus(Duration.ofDays(1)));
+  }
+
+  public TestAuthority(String name, Instant notAfter) {
     this.name = new X500Name("CN=" + name);
-    this.certificate = sign(this.name, keys, Instant.now().plus(Duration.ofDays(1)), true);
+    this.certificate = sign(this.name, keys, notAfter, true);
+    this.intermediates = List.of();
+  }
+
+  /** Creates an intermediate CA. */
+  public TestAuthority(String name, Instant notAfter, TestAuthority root) {
+    this.name = new X500Name("CN=" + name);
+    this.certificate = root.sign(this.name, keys, notAfter, true);
+    this.intermediates = List.of(certificate);
+  }
+
+  /** Returns another certificate for the name and key of this root. */
+  public X509Certificate renewedUntil(Instant notAfter) {
+    return sign(name, keys, notAfter, true);
   }
 
   /** A certificate and its key. */
-  public record Issued(X509Certificate certificate, KeyPair keys) {}
+  public record Issued(X509Certificate certificate, KeyPair keys, List<X509Certificate> issuers) {
+    public Issued(X509Certificate certificate, KeyPair keys) {
+      this(certificate, keys, List.of());
+    }
+  }
 
   /** A certificate for hosts, names and addresses, that holds for a day. */
   public Issued issue(String... hosts) {
@@ -59,7 +84,7 @@ public final class TestAuthority {
 
   public Issued issueUntil(Instant notAfter, String... hosts) {
     KeyPair own = keys();
-    return new Issued(sign(new X500Name("CN=a member"), own, notAfter, false, hosts), own);
+    return new Issued(sign(new X500Name("CN=a member"), own, notAfter, false, hosts), own, intermediates);
   }
 
   private static KeyPair keys() {
@@ -147,7 +172,8 @@ public final class TestAuthority {
           "client",
           issued.keys().getPrivate(),
           new char[0],
-          new Certificate[] {issued.certificate()});
+          Stream.concat(Stream.of(issued.certificate()), issued.issuers().stream())
+              .toArray(Certificate[]::new));
       var own = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
       own.init(store, new char[0]);
       SSLContext context = SSLContext.getInstance("TLS");

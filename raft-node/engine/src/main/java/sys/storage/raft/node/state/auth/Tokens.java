@@ -1,8 +1,8 @@
 package sys.storage.raft.node.state.auth;
 
-import com.google.common.base.Ticker;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -10,9 +10,13 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import sys.storage.raft.node.state.command.Caller;
@@ -23,7 +27,8 @@ import sys.storage.raft.node.state.command.Caller;
  *
  * <p>All members have the signing key, so any member can check a token, and a token survives leader
  * changes and restarts. A token becomes invalid when the user's password changes. As in etcd, each
- * use renews the token's full lifetime on the member that received the call. Thread-safe.
+ * use renews the token's full lifetime on the member that received the call. The other members
+ * learn of that through {@link #uses}. Thread-safe.
  */
 public final class Tokens {
 
@@ -36,6 +41,7 @@ public final class Tokens {
   private static final String HASH = "HmacSHA256";
   private static final int HASH_BYTES = 32;
   private static final int HEAD_BYTES = 2 * Long.BYTES;
+  private static final int DIGEST_DIGITS = 24;
   private static final int MAX_IN_USE = 10_000;
   private static final int MAX_VERIFIED = 256;
 
@@ -48,7 +54,11 @@ public final class Tokens {
 
   private final Supplier<ByteString> secret;
   private final LongSupplier clock;
-  private final Cache<String, Used> inUse;
+  private final Cache<String, Used> inUse =
+      CacheBuilder.newBuilder().maximumSize(MAX_IN_USE).build();
+
+  /** The uses that other members have reported, in the form of {@link #uses}. */
+  private volatile Map<String, Long> reported = Map.of();
 
   /** The fresh tokens whose signatures were checked last. Checking costs more than a small read. */
   private final Cache<String, Verified> verified =
@@ -56,42 +66,20 @@ public final class Tokens {
 
   private record Verified(ByteString key, Signed content) {}
 
-  /** A cached token's caller, and the key with which the token was signed. */
-  private record Used(ByteString key, Caller caller) {}
+  /** A cached token's caller, the key with which it was signed, and its last use here. */
+  private record Used(ByteString key, Caller caller, AtomicLong lastMillis) {}
 
   /** The signed contents of a token. */
   private record Signed(long expiresMillis, Caller caller) {}
 
   /**
-   * Uses the system clock.
-   *
    * @param secret supplies the part of the key that no backup contains; empty below the feature
    *     level that introduces it
-   */
-  public Tokens(Supplier<ByteString> secret) {
-    this(secret, System::currentTimeMillis);
-  }
-
-  /**
-   * Uses the given clock.
-   *
    * @param clock the time in milliseconds, on which the members must roughly agree
    */
   public Tokens(Supplier<ByteString> secret, LongSupplier clock) {
     this.secret = secret;
     this.clock = clock;
-    this.inUse =
-        CacheBuilder.newBuilder()
-            .maximumSize(MAX_IN_USE)
-            .expireAfterAccess(LIFETIME)
-            .ticker(
-                new Ticker() {
-                  @Override
-                  public long read() {
-                    return Duration.ofMillis(clock.getAsLong()).toNanos();
-                  }
-                })
-            .build();
   }
 
   /** Signs a token for an authenticated caller. */
@@ -120,24 +108,75 @@ public final class Tokens {
    */
   public Optional<Caller> check(Accounts accounts, String token, boolean inHand) {
     ByteString key = key(accounts);
+    long now = clock.getAsLong();
     Used known = inUse.getIfPresent(token);
-    if (known == null || !known.key().equals(key)) {
+    if (known != null && known.key().equals(key) && isRecent(known.lastMillis().get(), now)) {
+      known.lastMillis().lazySet(now);
+    } else {
       Optional<Signed> signed =
           accounts.tokenKey().isEmpty() ? Optional.empty() : verify(key, token);
       if (signed.isEmpty()) {
         return Optional.empty();
       }
-      long leftMillis = signed.get().expiresMillis() - clock.getAsLong();
-      if (leftMillis < 0 && !inHand) {
+      long leftMillis = signed.get().expiresMillis() - now;
+      if (leftMillis < 0 && !inHand && !wasUsedElsewhere(token, now)) {
         return Optional.empty();
       }
-      known = new Used(key, signed.get().caller());
+      known = new Used(key, signed.get().caller(), new AtomicLong(now));
       if (leftMillis < LIFETIME.minus(FRESH).toMillis()) {
         inUse.put(token, known);
       }
     }
     return Optional.of(known.caller())
         .filter(caller -> caller.equals(accounts.caller(caller.user())));
+  }
+
+  private static boolean isRecent(long useMillis, long now) {
+    return now - useMillis <= LIFETIME.toMillis();
+  }
+
+  private boolean wasUsedElsewhere(String token, long now) {
+    Long use = reported.get(digest(token));
+    return use != null && isRecent(use, now);
+  }
+
+  /**
+   * Returns when each token was last used on any member, in milliseconds. The keys are digests, with
+   * which nobody can log in. Reported uses are passed on, so that they survive a rolling restart.
+   */
+  public Map<String, Long> uses() {
+    var own = new HashMap<String, Long>();
+    inUse.asMap().forEach((token, used) -> own.put(digest(token), used.lastMillis().get()));
+    return withReported(own);
+  }
+
+  /** Takes note of another member's {@link #uses}. */
+  public synchronized void learn(Map<String, Long> uses) {
+    reported = withReported(uses);
+  }
+
+  private Map<String, Long> withReported(Map<String, Long> uses) {
+    long now = clock.getAsLong();
+    var all = new HashMap<>(reported);
+    uses.forEach(
+        (digest, use) -> {
+          // A use in the future comes from a wrong clock, and would keep its token alive too long.
+          if (use <= now + FRESH.toMillis()) {
+            all.merge(digest, use, Math::max);
+          }
+        });
+    return all.entrySet().stream()
+        .filter(use -> isRecent(use.getValue(), now))
+        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+        .limit(MAX_IN_USE)
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  private static String digest(String token) {
+    return Hashing.sha256()
+        .hashString(token, StandardCharsets.UTF_8)
+        .toString()
+        .substring(0, DIGEST_DIGITS);
   }
 
   private ByteString key(Accounts accounts) {

@@ -45,6 +45,22 @@ class TokensTest {
   }
 
   @Test
+  void reportsOfAUseArePassedOnAndEndAnHourAfterIt() {
+    var second = new Tokens(() -> ByteString.EMPTY, () -> nowMillis);
+    var third = new Tokens(() -> ByteString.EMPTY, () -> nowMillis);
+    pass(NEARLY);
+    assertThat(tokens.check(accounts, token, false)).contains(ALICE);
+    pass(NEARLY);
+    second.learn(tokens.uses());
+    third.learn(second.uses());
+    assertThat(third.check(accounts("other", 3), token, false)).isEmpty();
+    assertThat(third.check(accounts, token, false)).contains(ALICE);
+    pass(Duration.ofMinutes(2));
+    assertThat(second.check(accounts, token, false)).isEmpty();
+    assertThat(second.uses()).isEmpty();
+  }
+
+  @Test
   void callsThatMembersPassOnPushNoTokenOutOfUse() {
     pass(NEARLY);
     assertThat(tokens.check(accounts, token, false)).contains(ALICE);

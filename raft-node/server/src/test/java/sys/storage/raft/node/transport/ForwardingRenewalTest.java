@@ -1,0 +1,48 @@
+package sys.storage.raft.node.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static sys.storage.harness.patience.Eventually.await;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raft.node.TestNode;
+import sys.storage.raft.node.testing.TestCluster;
+import sys.storage.raft.node.testing.TlsFixture;
+
+class ForwardingRenewalTest {
+
+  @Test
+  void aFollowerMovesToItsNewCertificateWithoutFailingAWrite(@TempDir Path root) throws Exception {
+    try (var tls = new TlsFixture(root)) {
+      tls.give("n0", "required");
+      tls.give("n1", "required");
+      tls.cluster.grow(2);
+      TestNode follower = tls.cluster.follower();
+      MemberId leader = tls.cluster.leader().id();
+      Supplier<Object> link =
+          () -> follower.process().transport().leader().to(TestCluster.ID, leader, 0);
+      URI key = follower.api().resolve("/kv/k");
+      await()
+          .atMost(TestCluster.PATIENCE)
+          .until(
+              () ->
+                  tls.put(key, "v").statusCode() < 300
+                      && link.get() instanceof ForwardingConnection);
+      var former = (ForwardingConnection) link.get();
+
+      tls.give(follower.id().name(), "required");
+
+      await()
+          .atMost(TestCluster.PATIENCE)
+          .until(
+              () -> {
+                assertThat(tls.put(key, "v").statusCode()).isLessThan(300);
+                return !former.isOpen();
+              });
+    }
+  }
+}
