@@ -42,6 +42,9 @@ final class FakePod {
   /** Why it cannot run, as Kubernetes reports it. */
   Optional<String> problem = Optional.empty();
 
+  /** What its member says about the limits of the container. */
+  Optional<String> limitProblem = Optional.empty();
+
   FakePod(int ordinal, String uid, int revision, Instant created) {
     this.ordinal = ordinal;
     this.uid = uid;

@@ -49,7 +49,8 @@ final class ModelNode implements AdminApi, StandbyApi {
     if (linearizable) {
       world.rules.looked();
     }
-    return new Answer.Ok<>(leads ? leader(disk) : follower(disk));
+    NodeStatus status = leads ? leader(disk) : follower(disk);
+    return new Answer.Ok<>(status.withLimitProblem(pod.limitProblem));
   }
 
   private NodeStatus leader(Disk disk) {

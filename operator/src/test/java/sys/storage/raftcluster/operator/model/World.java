@@ -333,6 +333,10 @@ public final class World {
     raft.disk(claim(ordinal).member).violations.add(what);
   }
 
+  public void limitProblem(int ordinal, Optional<String> problem) {
+    Optional.ofNullable(pods.get(ordinal)).ifPresent(pod -> pod.limitProblem = problem);
+  }
+
   public void cannotRun(int ordinal, String why) {
     Optional.ofNullable(pods.get(ordinal)).ifPresent(pod -> pod.problem = Optional.of(why));
     crash(ordinal);

@@ -43,6 +43,18 @@ final class DiscardTest {
   }
 
   @Test
+  void withoutAThreadTheBlocksGoAtOnce() throws IOException {
+    var refused =
+        new SpaceReclaimer(
+            _ -> {
+              throw new OutOfMemoryError("unable to create native thread");
+            });
+    new LocalDisk(_ -> {}, refused).discard(file, true);
+    assertThat(file).doesNotExist();
+    assertThat(refused.pendingBytes()).isZero();
+  }
+
+  @Test
   void aReaderKeepsTheWholeFile() throws IOException {
     try (DiskFile reader = disk.open(file)) {
       DiskFile closedTwice = disk.open(file);

@@ -12,13 +12,16 @@ import org.slf4j.LoggerFactory;
  * Starts work on a platform thread or, if the system refuses one, on a virtual thread. A member
  * cannot plan for every limit: a container does not see that of its pod, and other processes count
  * too. Thread-safe.
+ *
+ * <p>The threads that the JDK starts itself have no substitute. While no task is free, the JVM drops
+ * SIGTERM, and the member ends if the first thread to be refused is a carrier.
  */
 public final class ThreadFallback {
 
   public static final ThreadFallback PROCESS = new ThreadFallback(Runnable::run, System::nanoTime);
 
   /** After a refusal, threads that end leave room for those that have no substitute. */
-  static final Duration PAUSE = Duration.ofMinutes(1);
+  private static final Duration PAUSE = Duration.ofMinutes(1);
 
   private static final Logger log = LoggerFactory.getLogger(ThreadFallback.class);
 

@@ -21,6 +21,9 @@ public final class ProcessSizing {
   private static final Supplier<Sizing> CURRENT =
       Suppliers.memoizeWithExpiration(ProcessSizing::read, Duration.ofSeconds(1));
 
+  private static final int MANY_PROCESSORS = 4;
+  private static final int MANY_TASKS = 1_024;
+
   private static final Logger log = LoggerFactory.getLogger(ProcessSizing.class);
 
   private ProcessSizing() {}
@@ -31,6 +34,7 @@ public final class ProcessSizing {
    */
   public static void fit(Class<?> main, String[] arguments) {
     Sizing sizing = CURRENT.get();
+    limitCarriers(sizing);
     // A command that only passes data on may rightly have a larger heap than a member.
     boolean subcommand = arguments.length > 0 && arguments[0].matches("[a-z].*");
     List<String> corrections = sizing.corrections();
@@ -44,6 +48,23 @@ public final class ProcessSizing {
           "cannot fit the JVM into its cgroup ({}): start java with {}",
           e.getMessage(),
           String.join(" ", corrections));
+    }
+  }
+
+  /**
+   * By default, the JVM adds up to 256 carriers while virtual threads log or fsync, and fails those
+   * calls if the system refuses one. Only a member with few processors needs such substitutes, and
+   * it keeps them unless tasks are scarce.
+   */
+  private static void limitCarriers(Sizing sizing) {
+    String scheduler = "jdk.virtualThreadScheduler.";
+    int processors = sizing.visibleProcessors();
+    if (processors >= MANY_PROCESSORS || sizing.limits().tasks().orElse(MANY_TASKS) < MANY_TASKS) {
+      String carriers = Integer.toString(Math.max(MANY_PROCESSORS, processors));
+      System.getProperties().putIfAbsent(scheduler + "parallelism", carriers);
+      System.getProperties()
+          .putIfAbsent(
+              scheduler + "maxPoolSize", System.getProperty(scheduler + "parallelism", carriers));
     }
   }
 

@@ -16,7 +16,7 @@ public record ThreadBudget(int threads) {
   /** The JVM's services, the lanes, timers, links, Netty's loop, and the threads of a shutdown. */
   private static final int FIXED = 56;
 
-  /** A compiler, a carrier, its substitute while it blocks, and a worker of the common pool. */
+  /** A compiler, a carrier, a poller, and a worker of the common pool. */
   private static final int PER_PROCESSOR = 4;
 
   /** Each of the three HTTP ports has a part, and the three HTTP clients share the fourth. */

@@ -26,8 +26,8 @@ final class ConfigurationPageTest {
       """
       | variable | read by | meaning |
       |---|---|---|
-      | `RAFT_HEAP` | `bin/raft-node` | The member's heap, at least `64m`. Default `256m`. |
-      | `RAFT_DIRECT_MEMORY` | `bin/raft-node` | The [memory for keys and values](../operate/production.md#sizing-memory-and-disk), at least `20m`. Default `1g`. |
+      | `RAFT_HEAP` | `bin/raft-node` | The member's heap, at least `64m`. Default: a part of the memory limit, or `256m` without one. |
+      | `RAFT_DIRECT_MEMORY` | `bin/raft-node` | The [memory for keys and values](../operate/production.md#sizing-memory-and-disk), at least `20m`. Default: a part of the memory limit, or `1g` without one. |
       | `RAFT_OPERATOR_HEAP` | `bin/raft-operator` | The operator's heap. Default `96m`. |
       | `RAFT_OPERATOR_LOG_LEVEL` | the operator | Default `INFO`. |
       | `RAFT_OPERATOR_LOG_FORMAT` | the operator | `text` or `json`. Default `text`. |
