@@ -38,7 +38,7 @@ class StartingMemberTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void aMemberWithoutAMajorityServesLocalReadsAfterAPause(@TempDir Path root) throws Exception {
     try (var cluster = TestCluster.withEtcd(root, 2)) {
       cluster.stop("n0");

@@ -30,7 +30,7 @@ import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.TestCluster;
 
 /** What becomes of the calls that are open when a member departs. */
-@Tag("slow")
+@Tag("long")
 class StoppingMemberTest {
 
   @Test
