@@ -233,7 +233,14 @@ final class PeerLink implements AutoCloseable {
 
   private void deliver(Message first) throws IOException, InterruptedException {
     if (connection.isPresent() && !connection.get().isOpen()) {
-      throw new IOException(connection.get().whyClosed());
+      if (System.nanoTime() - lastSentNanos < LONGEST_BACKOFF_MILLIS * 1_000_000) {
+        throw new IOException(connection.get().whyClosed());
+      }
+      // The peer may have restarted while the link was unused. Dropping the messages of a handover
+      // would hide the new leader from that peer until the next heartbeat.
+      connection.get().close();
+      connection = Optional.empty();
+      unreachable.accept(peer);
     }
     if (connection.isEmpty()) {
       var pongs = new PongListener(silenceLimit, () -> unreachable.accept(peer));
