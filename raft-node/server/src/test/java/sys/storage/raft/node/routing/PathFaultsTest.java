@@ -96,6 +96,13 @@ class PathFaultsTest {
           .until(
               () -> call(follower, "Range key: 'k' serializable: true keys_only: true"),
               range -> range.contains("\"version\":\"1\""));
+      // The proxy also delivers what a closed connection has left in its buffers.
+      assertThat(cluster.leader.process().transport().counters().sentBytes())
+          .as("one copy for each of the two followers")
+          .isLessThan(3L * value.length);
+      assertThat(cluster.proxy.longestUnansweredBytes())
+          .as("the bytes that reached a member without a sign of life in return")
+          .isLessThan(value.length / 2);
     }
   }
 

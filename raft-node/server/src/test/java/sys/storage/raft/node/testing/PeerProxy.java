@@ -12,10 +12,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import sys.storage.raft.client.settings.FeatureLevel;
@@ -32,6 +34,8 @@ public final class PeerProxy implements AutoCloseable {
   private final List<ServerSocket> listeners = new ArrayList<>();
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
   private final Set<Flow> oversized = ConcurrentHashMap.newKeySet();
+  private final Map<Flow, Long> unanswered = new ConcurrentHashMap<>();
+  private final LongAccumulator longestUnanswered = new LongAccumulator(Math::max, 0);
   private final int level;
   private volatile int largestPacketBytes = Integer.MAX_VALUE;
   private Predicate<Flow> held = _ -> false;
@@ -124,6 +128,11 @@ public final class PeerProxy implements AutoCloseable {
     largestPacketBytes = bytes;
   }
 
+  /** Returns the most bytes that a slow connection has carried with none in the other direction. */
+  public long longestUnansweredBytes() {
+    return longestUnanswered.get();
+  }
+
   /** Delivers all bytes that were held back, and all later ones. */
   public void heal() {
     hold(_ -> false);
@@ -182,6 +191,8 @@ public final class PeerProxy implements AutoCloseable {
           to.getOutputStream().write(buffer, 0, count);
           continue;
         }
+        unanswered.remove(new Flow(flow.connection(), !flow.towardCaller()));
+        longestUnanswered.accumulate(unanswered.merge(flow, (long) count, Long::sum));
         int packetBytes = path.get().packetBytes();
         for (int start = 0; start < count; start += packetBytes) {
           byte[] packet = Arrays.copyOfRange(buffer, start, Math.min(count, start + packetBytes));
