@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sys.storage.harness.disk.MemoryDisk;
 import sys.storage.raft.client.Member;
@@ -58,6 +59,7 @@ class FullVolumeTest {
   }
 
   @Test
+  @Tag("long")
   void writesComeBeforeTheLogThatATransferNeedsAndTheMemberSaysSo() throws Exception {
     TestNode node = bornOn(2 * VOLUME_BYTES);
     await().until(() -> putPage(node, 0).statusCode() == 200);

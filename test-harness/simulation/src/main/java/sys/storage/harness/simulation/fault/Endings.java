@@ -138,7 +138,7 @@ public final class Endings {
 
   /**
    * Delays a snapshot on its way to a follower until the leader has compacted its log beyond that
-   * snapshot. The follower then needs a second snapshot.
+   * snapshot for lack of room. The follower then needs a second snapshot.
    */
   private void sendOutdatedSnapshot(SimulatedMember leader) {
     List<String> followers =
@@ -168,6 +168,7 @@ public final class Endings {
     runTimeouts(1);
     perform.accept(compact);
     runMillis(20, 50);
+    perform.accept(new MachineStep.ShortenLog(leader.id().name()));
 
     perform.accept(new NetworkStep.Heal());
     perform.accept(new MessageStep.Release(OptionalInt.empty(), chunks, false));

@@ -14,15 +14,20 @@ import sys.storage.raft.core.configuration.MemberId;
  */
 final class TransfersKeepTheirLog extends Invariant {
 
+  /** A first transfer counts as moving for so long, even if no chunk is confirmed yet. */
+  private static final int YOUNG_TIMEOUTS = 30;
+
+  private record Start(long snapshotIndex, long nanos) {}
+
   private record Way(MemberId leader, MemberId peer) {}
 
-  private final Map<Way, Long> sentSnapshots = new HashMap<>();
+  private final Map<Way, Start> starts = new HashMap<>();
 
   @Override
   protected void turned(Turn turn) {
     for (Notice notice : turn.effects().notices()) {
       if (notice instanceof Notice.SnapshotSendStarted(MemberId peer, long index)) {
-        sentSnapshots.put(new Way(turn.member().id(), peer), index);
+        starts.put(new Way(turn.member().id(), peer), new Start(index, now(turn)));
       }
     }
     if (!turn.ledOn()
@@ -31,8 +36,14 @@ final class TransfersKeepTheirLog extends Invariant {
       return;
     }
     for (PeerStatus peer : turn.after().peers()) {
-      if (moves(turn.before(), peer.member()) && moves(turn.after(), peer.member())) {
-        long sent = sentSnapshots.getOrDefault(new Way(turn.member().id(), peer.member()), 0L);
+      Start start = starts.get(new Way(turn.member().id(), peer.member()));
+      if (start == null) {
+        continue;
+      }
+      long timeoutNanos = turn.member().options().electionTimeoutNanos();
+      boolean young = now(turn) - start.nanos < YOUNG_TIMEOUTS * timeoutNanos;
+      if (moves(turn.before(), peer.member(), young) && moves(turn.after(), peer.member(), young)) {
+        long sent = start.snapshotIndex;
         require(
             turn.after().firstIndex() <= sent + 1 || turn.before().firstIndex() > sent + 1,
             turn.member(),
@@ -44,10 +55,14 @@ final class TransfersKeepTheirLog extends Invariant {
     }
   }
 
-  private static boolean moves(CoreStatus leader, MemberId member) {
+  private static boolean moves(CoreStatus leader, MemberId member, boolean young) {
     return leader.peers().stream()
         .filter(peer -> peer.member().equals(member))
         .flatMap(peer -> peer.transfer().stream())
-        .anyMatch(transfer -> transfer.bytesPerSecond() > 0);
+        .anyMatch(transfer -> transfer.bytesPerSecond() > 0 || (young && transfer.attempt() == 1));
+  }
+
+  private static long now(Turn turn) {
+    return turn.events().getFirst() instanceof Event.Tick(long nanos, long _, long _) ? nanos : 0;
   }
 }

@@ -82,4 +82,9 @@ public final class SimulatedMember {
   public void saveSnapshot() {
     var unused = member.takeSnapshot(TransferThrottle.UNLIMITED);
   }
+
+  /** Drops the entries that the newest snapshot covers, even if a peer needs them. */
+  public void shortenLog() {
+    member.post(new Event.LogTooLarge(status().snapshotIndex()));
+  }
 }

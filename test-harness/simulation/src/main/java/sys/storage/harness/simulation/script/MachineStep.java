@@ -77,6 +77,9 @@ public sealed interface MachineStep extends Step {
   /** A member saves a snapshot now. */
   record Snapshot(String node) implements MachineStep {}
 
+  /** A member drops the entries that its snapshot covers, as if its volume lacked room. */
+  record ShortenLog(String node) implements MachineStep {}
+
   /** The transport of a node comes to believe that a peer cannot be reached. */
   record Unreachable(String peer, String node) implements MachineStep {}
 

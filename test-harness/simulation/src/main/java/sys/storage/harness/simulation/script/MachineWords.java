@@ -16,6 +16,7 @@ import sys.storage.harness.simulation.script.MachineStep.Leap;
 import sys.storage.harness.simulation.script.MachineStep.Pause;
 import sys.storage.harness.simulation.script.MachineStep.Resume;
 import sys.storage.harness.simulation.script.MachineStep.SetElectionTimeout;
+import sys.storage.harness.simulation.script.MachineStep.ShortenLog;
 import sys.storage.harness.simulation.script.MachineStep.Snapshot;
 import sys.storage.harness.simulation.script.MachineStep.Start;
 import sys.storage.harness.simulation.script.MachineStep.Suspend;
@@ -49,6 +50,7 @@ final class MachineWords {
                   line.accept("drawn") ? Optional.empty() : Optional.of(line.duration()));
           case "set-election-timeout" -> new SetElectionTimeout(line.node(), line.duration());
           case "snapshot" -> new Snapshot(line.node());
+          case "shorten-log" -> new ShortenLog(line.node());
           case "unreachable" -> unreachable(line);
           default -> null;
         });
@@ -111,6 +113,7 @@ final class MachineWords {
       case SetElectionTimeout(String node, var length) ->
           "set-election-timeout " + node + " " + Durations.format(length);
       case Snapshot(String node) -> "snapshot " + node;
+      case ShortenLog(String node) -> "shorten-log " + node;
       case Unreachable(String peer, String node) -> "unreachable " + peer + " at " + node;
     };
   }

@@ -62,6 +62,7 @@ final class MachineActs {
       case MachineStep.SetElectionTimeout(String _, Duration length) ->
           machine.setElectionTimeout(length.toNanos());
       case MachineStep.Snapshot _ -> machine.serve(SimulatedMember::saveSnapshot);
+      case MachineStep.ShortenLog _ -> machine.serve(SimulatedMember::shortenLog);
       case MachineStep.Unreachable(String peer, String _) -> unreachable(machine, peer);
     }
   }
