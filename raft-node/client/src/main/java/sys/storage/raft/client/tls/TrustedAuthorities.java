@@ -49,7 +49,7 @@ public record TrustedAuthorities(List<X509Certificate> certificates) {
     try {
       check(chain, time);
       return true;
-    } catch (CertificateException _) {
+    } catch (CertificateException unused) {
       return false;
     }
   }
