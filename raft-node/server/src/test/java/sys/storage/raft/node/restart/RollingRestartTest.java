@@ -46,6 +46,8 @@ class RollingRestartTest {
   }
 
   private static void restart(TestCluster cluster, String name) throws IOException {
+    // The log would grow with each round, and EventLoopWaitCheck makes its replay very slow.
+    cluster.node(name).process().store().local().takeSnapshot(100).join();
     cluster.node(name).process().depart();
     cluster.stop(name);
     URI ready = cluster.start(name).api().resolve("/health/ready");
