@@ -12,7 +12,9 @@ public enum Remedy {
       "annotate the RaftCluster with storage.sys/force-new-cluster=%1$s/%2$s",
       "run raft-node recover --from=%1$s %1$s"),
   CHANGE_VOTERS("run kubectl scale raftcluster NAME --replicas=N", "run raft-node voters"),
-  MORE_MEMORY("raise spec.resources.limits.memory", "raise RAFT_DIRECT_MEMORY"),
+  MORE_MEMORY(
+      "raise spec.resources.limits.memory",
+      "raise RAFT_DIRECT_MEMORY, and any memory limit of the container or service"),
   SET_VARIABLE("set %s in spec.env", "start the member with %s");
 
   private final String withOperator;

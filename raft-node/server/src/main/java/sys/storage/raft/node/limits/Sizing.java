@@ -72,7 +72,8 @@ record Sizing(CgroupLimits limits, List<String> options, int visibleProcessors) 
       usualHeap = Math.min(usualHeap, JvmSizes.DEFAULTS.heap());
       mostData = JvmSizes.DEFAULTS.data();
     }
-    // The heap gives way first, because the member may already hold the data.
+    // The heap gives way first, because the member may already hold the data. An explicit heap
+    // keeps its usual part, since both sizes may come from a limit that has been lowered.
     long besideData = room - asked.data().orElse(MemorySplit.SMALLEST_DATA);
     long heap = usualHeap;
     if (asked.heap().isPresent()) {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sys.storage.raft.client.settings.MemorySplit;
+import sys.storage.raft.node.remedy.Remedy;
 
 class SizingTest {
 
@@ -57,6 +58,13 @@ class SizingTest {
       assertThat(told.problem()).isEmpty();
       assertThat(corrected(sizing(memory(limit, false), "", 2)).running()).isEqualTo(split);
     }
+  }
+
+  @Test
+  void moreDirectMemoryAloneAddsNoRoomSoTheRemedyNamesTheLimit() {
+    Sizing raised = sizing(memory(1024, false), "-Xmx384m -XX:MaxDirectMemorySize=700m", 2);
+    assertThat(corrected(raised).running()).isEqualTo(MemorySplit.of(1024));
+    assertThat(Remedy.MORE_MEMORY.text()).contains("RAFT_DIRECT_MEMORY", "memory limit");
   }
 
   @Test
