@@ -205,7 +205,10 @@ final class StreamConnection {
     try {
       Thread.sleep(REFUSING_MILLIS);
       phase.set(Phase.CLOSING);
-      while (session.isOpen() && (window.availablePermits() < WINDOW || !answers.isIdle())) {
+      while (window.availablePermits() < WINDOW || !answers.isIdle()) {
+        if (!session.isOpen()) {
+          return;
+        }
         Thread.sleep(LOOK_MILLIS);
       }
       session.close(StreamCodec.SENT_AWAY, STOPPING, Callback.NOOP);

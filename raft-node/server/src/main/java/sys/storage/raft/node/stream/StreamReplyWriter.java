@@ -74,10 +74,10 @@ final class StreamReplyWriter {
             : new Small(reply, left));
   }
 
-  /** Returns whether every reply has been written or discarded. */
+  /** Returns whether every reply has been written. After a discarded one, that is never so. */
   boolean isIdle() {
     synchronized (lock) {
-      return !sending && spooledBytes == 0;
+      return !broken && !sending && spooledBytes == 0;
     }
   }
 

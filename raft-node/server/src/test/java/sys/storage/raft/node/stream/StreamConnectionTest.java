@@ -56,6 +56,7 @@ import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.store.LeaderAccess;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.StreamMetrics;
+import sys.storage.raft.node.threads.SharedThread;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /** A blank node answers each request at once; here the client takes the answers when it likes. */
@@ -101,6 +102,20 @@ class StreamConnectionTest {
       nextFrame().taken().fail(new IOException("the client is gone"));
       await().until(disconnected::get);
       await().until(() -> connection.acceptAtOnce(List.of(put(3, LARGE))).isEmpty());
+    }
+  }
+
+  /** Otherwise a stopping member would tell the client to send an executed write again. */
+  @Test
+  void aDiscardedReplyDoesNotCountAsWritten(@TempDir Path directory) throws Exception {
+    try (RaftNode node = blankNode(directory)) {
+      var replies = new StreamReplyWriter(node, session, account, new SharedThread());
+      replies.add(new StreamReply(1, StreamReply.Status.OK, 0, 0, new byte[0]), () -> {});
+
+      nextFrame().taken().fail(new IOException("the client reads too slowly"));
+
+      await().until(disconnected::get);
+      assertThat(replies.isIdle()).isFalse();
     }
   }
 
