@@ -49,8 +49,8 @@ final class Peer {
   }
 
   /**
-   * Whether a chunk or an entry may still be on its way. A link keeps the order of messages, so the
-   * answer to a later heartbeat shows that the data has arrived or is lost.
+   * Whether the peer has answered no heartbeat since the last chunk or entry was sent. An answer
+   * does not prove a loss, because heartbeats can overtake data on a connection of their own.
    */
   boolean hasDataOnTheLink() {
     return progress.acknowledgedRound() <= roundBeforeData;

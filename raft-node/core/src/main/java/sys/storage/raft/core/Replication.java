@@ -133,7 +133,7 @@ final class Replication {
                   response.readRound(), response.commit(), response.promisedNanos());
               peer.progress.resumeProbe();
               if (!peer.hasDataOnTheLink()) {
-                peer.catchUp.linkIdle(node.now());
+                peer.catchUp.heartbeatAnswered(node.now());
               }
               // Without this an idle cluster would never notice a lost append (braft #292).
               boolean stuck =
@@ -162,7 +162,7 @@ final class Replication {
     if (peer == null) {
       return;
     }
-    peer.catchUp.linkIdle(node.now());
+    peer.catchUp.linkBroken(node.now());
     if (peer.progress.state() == Progress.State.REPLICATE) {
       peer.progress.becomeProbe();
       peer.progress.pauseProbe(); // until a heartbeat comes through

@@ -76,6 +76,24 @@ class SlowLinkTest {
   }
 
   @Test
+  void theLogIsKeptWhileHeartbeatsOvertakeASlowChunk() {
+    beginTransfer();
+    chunksDuring(1_000);
+    core.receive(core.heartbeatResponse(C, round));
+
+    assertThat(firstIndexAfterASnapshot()).isEqualTo(51);
+  }
+
+  @Test
+  void theLogIsNotKeptForeverForAReceiverThatOnlyAnswersHeartbeats() {
+    beginTransfer();
+    chunksDuring(2_000);
+    core.receive(core.heartbeatResponse(C, round));
+
+    assertThat(firstIndexAfterASnapshot()).isGreaterThan(51);
+  }
+
+  @Test
   void theLogIsKeptAcrossAReconnectAndAfterTheInstallation() {
     beginTransfer();
     core.receive(new Message.SnapshotChunkResponse(core.from(C), 50, 1_000, true));

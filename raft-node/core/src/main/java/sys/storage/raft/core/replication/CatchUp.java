@@ -9,6 +9,9 @@ public final class CatchUp {
   /** Covers a reconnect, and the time in which the peer verifies a large file. */
   private static final int PATIENCE_TIMEOUTS = 60;
 
+  /** A peer that answers heartbeats gets more time, because they can overtake slow data. */
+  private static final int FACTOR_WHILE_ANSWERING = 10;
+
   private final long patienceNanos;
   private int attempts;
   private long movedNanos;
@@ -32,12 +35,14 @@ public final class CatchUp {
     stalled = false;
   }
 
-  /**
-   * Nothing is on its way to the peer, because the link is empty or broken. Time alone never ends a
-   * catch-up, because a slow link may need any time for one message.
-   */
-  public void linkIdle(long nowNanos) {
-    stalled = nowNanos - movedNanos > patienceNanos;
+  /** Nothing is on its way to the peer any more. */
+  public void linkBroken(long nowNanos) {
+    stalled |= nowNanos - movedNanos > patienceNanos;
+  }
+
+  /** The peer has answered a heartbeat that was sent after the last data. */
+  public void heartbeatAnswered(long nowNanos) {
+    stalled |= nowNanos - movedNanos > FACTOR_WHILE_ANSWERING * patienceNanos;
   }
 
   public void end() {

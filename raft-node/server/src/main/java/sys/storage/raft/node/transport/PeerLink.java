@@ -56,6 +56,7 @@ final class PeerLink implements AutoCloseable {
   private final Consumer<MemberId> unreachable;
   private final Consumer<PeerLink> ended;
   private final ArrayBlockingQueue<Message> queue = new ArrayBlockingQueue<>(QUEUE_MESSAGES);
+  private final ChunksInTransit chunks = new ChunksInTransit();
   private final AtomicBoolean closed = new AtomicBoolean();
   private volatile Thread thread = new Thread();
 
@@ -122,8 +123,12 @@ final class PeerLink implements AutoCloseable {
 
   private void enqueue(List<Message> messages) {
     for (Message message : messages) {
+      if (message instanceof Message.SnapshotChunk chunk && !chunks.add(chunk)) {
+        continue;
+      }
       queued.incrementAndGet();
       if (!queue.offer(message)) {
+        chunks.clear();
         queued.decrementAndGet();
         counters.dropped(peer.name(), 1);
         unreachable.accept(peer);
@@ -251,13 +256,14 @@ final class PeerLink implements AutoCloseable {
       reportedUnreachable = false;
     }
     frame.start(first.envelope().clusterId(), self, peer);
-    frame.add(first);
+    var framedChunks = new ArrayList<Message.SnapshotChunk>();
+    addToFrame(first, framedChunks);
     while (frame.size() < FRAME_TARGET_BYTES) {
       Message next = queue.poll();
       if (next == null) {
         break;
       }
-      frame.add(next);
+      addToFrame(next, framedChunks);
       inHand++;
     }
     ByteBuffer encoded =
@@ -267,7 +273,15 @@ final class PeerLink implements AutoCloseable {
     int bytes = encoded.remaining();
     connection.get().send(encoded);
     lastSentNanos = System.nanoTime();
+    chunks.written(framedChunks, connection.get(), lastSentNanos);
     counters.sent(inHand, bytes);
+  }
+
+  private void addToFrame(Message message, List<Message.SnapshotChunk> framedChunks) {
+    frame.add(message);
+    if (message instanceof Message.SnapshotChunk chunk) {
+      framedChunks.add(chunk);
+    }
   }
 
   private void lose(Exception reason) {
@@ -287,6 +301,7 @@ final class PeerLink implements AutoCloseable {
 
   private void drop() {
     int dropped = queue.drainTo(new ArrayList<>());
+    chunks.clear();
     queued.addAndGet(-dropped);
     counters.dropped(peer.name(), dropped);
   }

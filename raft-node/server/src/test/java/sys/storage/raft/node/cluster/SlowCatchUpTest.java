@@ -90,6 +90,27 @@ class SlowCatchUpTest {
         .anyMatch(it -> it.matches(".*joiner .*%: .* MB of .* MB at .* kB/s, \\d+ s left"));
   }
 
+  /** The first chunk needs 4 s, while the heartbeats pass it on their own connection. */
+  @Test
+  void aChunkThatOutlastsTheElectionTimeoutCrossesOnce() throws Exception {
+    cluster.growWithEtcd(1);
+    TestNode leader = cluster.leader();
+    put(leader, "large", 300_000);
+    writeAndSave(leader);
+    TestNode joiner = cluster.start("joiner");
+    proxy.limit(joiner, 500_000, ROUND_TRIP);
+    var names = new TreeSet<>(List.of(leader.id().name(), "joiner"));
+
+    new VoterChange(
+            new VoterChange.Goal(names, Optional.empty(), false),
+            name -> cluster.node(name).admin(),
+            _ -> {})
+        .run(TestCluster.PATIENCE);
+
+    assertThat(joiner.process().transport().counters().receivedBytes())
+        .isBetween(300_000L, 400_000L);
+  }
+
   @Test
   void oneLargeEntryCrossesANarrowLinkOnce() throws Exception {
     cluster.growWithEtcd(3);
