@@ -148,7 +148,10 @@ record PodLifecycle(KubernetesClient client, InstantSource clock) {
                 .map(one -> client.pods().inNamespace(one).withLabel(BackupPods.DRILL).list())
                 .flatMap(found -> found.getItems().stream());
     return labelled
-        .filter(pod -> PodProgress.isMoving(pod) || created(pod).plus(PodLimits.DRILL.toFinish()).isAfter(clock.instant()))
+        .filter(
+            pod ->
+                PodProgress.isMoving(pod)
+                    || created(pod).plus(PodLimits.DRILL.toFinish()).isAfter(clock.instant()))
         .filter(pod -> !isStuck(pod))
         .anyMatch(PodLifecycle::isDrill);
   }

@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param tries how often the container may fail. With the kubelet's back-off, six attempts take
  *     about five minutes
  * @param toStart how long the container may take to start for the first time
- * @param toFinish how long the pod may exist, unless {@linkplain PodProgress#isMoving its bytes move}
+ * @param toFinish how long the pod may exist, unless {@linkplain PodProgress#isMoving its bytes
+ *     move}
  */
 record PodLimits(int tries, Duration toStart, Duration toFinish) {
 

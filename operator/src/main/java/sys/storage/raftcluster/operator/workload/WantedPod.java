@@ -65,8 +65,8 @@ public record WantedPod(HasMetadata owner, Pod pod, ResourceRequirements ofMembe
   }
 
   /**
-   * Makes the pod ready while its bytes move. The probe begins shortly before the earliest deadline,
-   * because an image of an earlier release fails it, and each failure causes an event.
+   * Makes the pod ready while its bytes move. The probe begins shortly before the earliest
+   * deadline, because an image of an earlier release fails it, and each failure causes an event.
    */
   WantedPod withProgressProbe() {
     Probe probe =

@@ -1,8 +1,8 @@
 package sys.storage.raftcluster.operator.loop;
 
-import org.junit.jupiter.api.Tag;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.kubernetes.resource.ResourceTypes;

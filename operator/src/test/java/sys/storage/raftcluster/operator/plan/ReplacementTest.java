@@ -231,7 +231,10 @@ class ReplacementTest {
 
   @Test
   void theUserIsNotToldToDeleteAClaimThatTheMajorityNeeds() {
-    holds(new Scene().replaces(DISK_2).retainsStorage().notHeard(member(1)), HoldReason.REPLACEMENT_REFUSED, "majority");
+    holds(
+        new Scene().replaces(DISK_2).retainsStorage().notHeard(member(1)),
+        HoldReason.REPLACEMENT_REFUSED,
+        "majority");
   }
 
   @Test

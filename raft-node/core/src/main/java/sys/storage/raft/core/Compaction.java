@@ -7,8 +7,8 @@ import sys.storage.raft.core.log.SnapshotMetadata;
  * Decides how many entries the log keeps from before a snapshot. The log keeps a fixed tail. It
  * keeps a bounded number of additional entries for an active peer that needs them, because entries
  * are cheaper to send than a snapshot. It keeps all entries for a peer that is catching up from a
- * snapshot. The log keeps fewer entries when the volume is low on space.
- * A peer that needs dropped entries receives the snapshot.
+ * snapshot. The log keeps fewer entries when the volume is low on space. A peer that needs dropped
+ * entries receives the snapshot.
  */
 final class Compaction {
 

@@ -43,7 +43,8 @@ import sys.storage.raft.core.SafetyMode;
 /**
  * One random run in two phases. The first phase injects faults and checks that nothing is lost
  * (safety). The second checks that all pending work completes (liveness). It injects no faults,
- * except for {@link SickDisks}, one of the {@link Endings}, a lost disk and {@link SlowLinks} in some runs.
+ * except for {@link SickDisks}, one of the {@link Endings}, a lost disk and {@link SlowLinks} in
+ * some runs.
  *
  * <p>The run is a {@link Scenario} that is generated while it is played. Replaying the recorded
  * scenario with the same seed produces exactly the same events.

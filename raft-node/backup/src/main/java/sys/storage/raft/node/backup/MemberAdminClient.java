@@ -33,8 +33,8 @@ import sys.storage.raft.node.tls.HttpClients;
 import sys.storage.raft.node.tls.NodeTls;
 
 /**
- * Calls the admin API of members in the same way as other members do. A call may take any time while
- * its bytes move. Thread-safe.
+ * Calls the admin API of members in the same way as other members do. A call may take any time
+ * while its bytes move. Thread-safe.
  */
 final class MemberAdminClient implements BackupSource, AutoCloseable {
 

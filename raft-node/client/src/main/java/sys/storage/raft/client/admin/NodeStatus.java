@@ -579,7 +579,9 @@ public record NodeStatus(
 
   /** Returns the snapshot that this leader is sending to a member, if any. */
   public Optional<TransferStatus> transferTo(Member receiver) {
-    return transfers.orElse(List.of()).stream().filter(it -> it.member().equals(receiver)).findAny();
+    return transfers.orElse(List.of()).stream()
+        .filter(it -> it.member().equals(receiver))
+        .findAny();
   }
 
   public static final String BLANK = "blank";

@@ -255,7 +255,8 @@ public final class MemberStatusBuilder {
                     it.bytesPerSecond(),
                     it.bytesPerSecond() == 0
                         ? Optional.empty()
-                        : Optional.of(Math.ceilDiv(it.totalBytes() - it.bytes(), it.bytesPerSecond())),
+                        : Optional.of(
+                            Math.ceilDiv(it.totalBytes() - it.bytes(), it.bytesPerSecond())),
                     it.attempt()));
   }
 }

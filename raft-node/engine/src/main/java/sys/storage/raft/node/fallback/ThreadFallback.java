@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
  * cannot plan for every limit: a container does not see that of its pod, and other processes count
  * too. Thread-safe.
  *
- * <p>The threads that the JDK starts itself have no substitute. While no task is free, the JVM drops
- * SIGTERM, and the member ends if the first thread to be refused is a carrier.
+ * <p>The threads that the JDK starts itself have no substitute. While no task is free, the JVM
+ * drops SIGTERM, and the member ends if the first thread to be refused is a carrier.
  */
 public final class ThreadFallback {
 

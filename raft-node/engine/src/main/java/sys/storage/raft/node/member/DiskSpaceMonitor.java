@@ -45,7 +45,12 @@ final class DiskSpaceMonitor {
   private long unsavedBytes;
   private long snapshotRoomBytes;
 
-  DiskSpaceMonitor(String member, NodeStorage storage, Mailbox mailbox, CapacityCheck room, TransferRetention transfers) {
+  DiskSpaceMonitor(
+      String member,
+      NodeStorage storage,
+      Mailbox mailbox,
+      CapacityCheck room,
+      TransferRetention transfers) {
     this.member = member;
     this.storage = storage;
     this.mailbox = mailbox;

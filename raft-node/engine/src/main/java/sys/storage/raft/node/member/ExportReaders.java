@@ -35,7 +35,10 @@ final class ExportReaders {
   /** See {@link LocalOperations#logExported}. */
   synchronized void logRead(long after, int entries, boolean reachesEnd) {
     for (Reader reader : readers) {
-      if (reader.hasSnapshot && !reader.caughtUp && reader.after <= after && after <= reader.sentTo) {
+      if (reader.hasSnapshot
+          && !reader.caughtUp
+          && reader.after <= after
+          && after <= reader.sentTo) {
         reader.after = after;
         reader.sentTo = after + entries;
         reader.seenNanos = clock.getAsLong();

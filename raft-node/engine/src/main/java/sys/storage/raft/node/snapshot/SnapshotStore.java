@@ -26,8 +26,8 @@ import sys.storage.raft.node.disk.DiskTrouble;
 
 /**
  * The snapshots of one member. A file is written under a temporary name, fsynced and renamed, and
- * then its directory is fsynced. The newest two are kept unless space is low, and so are those
- * that peers are receiving.
+ * then its directory is fsynced. The newest two are kept unless space is low, and so are those that
+ * peers are receiving.
  *
  * <p>One thread saves and one thread receives, possibly concurrently. Any thread may read.
  *

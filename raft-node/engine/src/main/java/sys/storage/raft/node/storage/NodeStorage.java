@@ -343,9 +343,9 @@ public final class NodeStorage implements Closeable {
 
   /**
    * Durably writes a snapshot of the state machine, and blocks until that is done. Deletes all
-   * snapshots but the newest two and those kept for transfers. A failure normally has no effect, and leaves the older snapshots
-   * in place. If the fsync of the directory fails, however, every later {@link #write} fails, and
-   * the member must stop.
+   * snapshots but the newest two and those kept for transfers. A failure normally has no effect,
+   * and leaves the older snapshots in place. If the fsync of the directory fails, however, every
+   * later {@link #write} fails, and the member must stop.
    *
    * @return the metadata with the snapshot's size, or the metadata of a newer snapshot that was
    *     received meanwhile

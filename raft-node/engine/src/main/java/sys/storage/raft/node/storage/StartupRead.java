@@ -40,14 +40,14 @@ public final class StartupRead<T> {
     }
     var result = new CompletableFuture<T>();
     ThreadFallback.PROCESS.start(
-            threadName,
-            () -> {
-              try {
-                result.complete(run(step));
-              } catch (IOException | RuntimeException | Error failure) {
-                result.completeExceptionally(failure);
-              }
-            });
+        threadName,
+        () -> {
+          try {
+            result.complete(run(step));
+          } catch (IOException | RuntimeException | Error failure) {
+            result.completeExceptionally(failure);
+          }
+        });
     return new StartupRead<>(result);
   }
 

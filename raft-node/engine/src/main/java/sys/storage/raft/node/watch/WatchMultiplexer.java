@@ -1,6 +1,5 @@
 package sys.storage.raft.node.watch;
 
-import sys.storage.raft.node.state.command.EtcdErrorText;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -22,6 +21,7 @@ import sys.storage.raft.node.state.changes.ChangePosition;
 import sys.storage.raft.node.state.changes.ChangeSubscriptions;
 import sys.storage.raft.node.state.changes.ChangesResult;
 import sys.storage.raft.node.state.changes.RangeIndex;
+import sys.storage.raft.node.state.command.EtcdErrorText;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyRange;

@@ -21,7 +21,16 @@ class SnapshotScrubberTest {
     var snapshot =
         new SnapshotMetadata(50, 1, 0, 1, 0, Configuration.of(List.of(member)), 2L << 30);
     var peer =
-        new CoreStatus.PeerStatus(member, CoreStatus.Replication.PROBE, match, 0, active, false, 0, OptionalLong.empty(), Optional.empty());
+        new CoreStatus.PeerStatus(
+            member,
+            CoreStatus.Replication.PROBE,
+            match,
+            0,
+            active,
+            false,
+            0,
+            OptionalLong.empty(),
+            Optional.empty());
 
     assertThat(SnapshotScrubber.intervalSeconds(snapshot, List.of(peer))).isEqualTo(seconds);
   }

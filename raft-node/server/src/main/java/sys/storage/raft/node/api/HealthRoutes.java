@@ -52,8 +52,11 @@ final class HealthRoutes {
    *     that is meant to vote
    */
   HealthRoutes(
-      NodeView node, MemberFeed member, StartupGate gate,
-      ShutdownDrain drain, Optional<ReadReplicaSyncCheck> copy) {
+      NodeView node,
+      MemberFeed member,
+      StartupGate gate,
+      ShutdownDrain drain,
+      Optional<ReadReplicaSyncCheck> copy) {
     this.node = node;
     this.member = member;
     this.gate = gate;

@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 
 /**
  * The time by which tokens and certificates are judged: the median of the members' clocks. The own
- * clock counts unless a majority of the known clocks lies on one side of it, so it takes two peers to
- * overrule it. Raft and leases do not use this time. Thread-safe.
+ * clock counts unless a majority of the known clocks lies on one side of it, so it takes two peers
+ * to overrule it. Raft and leases do not use this time. Thread-safe.
  *
  * <p>A peer's clock is carried forward by the monotonic clock. A jump of the own wall clock is
  * therefore overruled at once, without a new measurement.

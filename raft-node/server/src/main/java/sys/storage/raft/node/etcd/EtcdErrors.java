@@ -1,6 +1,5 @@
 package sys.storage.raft.node.etcd;
 
-import sys.storage.raft.node.state.command.EtcdErrorText;
 import com.google.common.base.CaseFormat;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -12,6 +11,7 @@ import sys.storage.raft.node.member.NodeBusyException;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
 import sys.storage.raft.node.rpc.TooManyRequests;
+import sys.storage.raft.node.state.command.EtcdErrorText;
 import sys.storage.raft.node.state.command.EtcdFailure;
 
 /**
@@ -163,10 +163,9 @@ public final class EtcdErrors {
           case COMPACTED, FUTURE_REVISION, LEASE_TOO_LONG -> Status.OUT_OF_RANGE;
           case LEASE_NOT_FOUND -> Status.NOT_FOUND;
           case LEASE_EXISTS -> Status.FAILED_PRECONDITION;
-          case RESPONSE_TOO_LARGE, TOO_MANY_ACCOUNTS, TOO_MANY_LOGINS ->
-              Status.RESOURCE_EXHAUSTED;
+          case RESPONSE_TOO_LARGE, TOO_MANY_ACCOUNTS, TOO_MANY_LOGINS -> Status.RESOURCE_EXHAUSTED;
           case MALFORMED,
- TOO_MUCH_AT_ONCE,
+              TOO_MUCH_AT_ONCE,
               KEY_NOT_FOUND,
               EMPTY_KEY,
               KEY_TOO_LONG,

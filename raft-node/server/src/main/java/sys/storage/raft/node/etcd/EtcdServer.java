@@ -151,7 +151,8 @@ final class EtcdServer extends Server implements Drainable {
     }
     listener = Optional.of(bound.channel());
     // Until then, connections wait in the kernel, and gRPC clients use their other endpoints.
-    gate.whenOpen(() -> CallRegistry.onLoop(loop, () -> bound.channel().config().setAutoRead(true)));
+    gate.whenOpen(
+        () -> CallRegistry.onLoop(loop, () -> bound.channel().config().setAutoRead(true)));
     return this;
   }
 

@@ -1,6 +1,5 @@
 package sys.storage.raft.node.etcd;
 
-import sys.storage.raft.node.rpc.ErrorTexts;
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import java.util.function.Function;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.DeleteRangeResponse;
 import sys.storage.raft.node.memory.Payload;
+import sys.storage.raft.node.rpc.ErrorTexts;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 import sys.storage.raft.node.state.etcd.EtcdRangeReader;
@@ -54,11 +54,14 @@ final class RangeDeleter {
         .apply(request)
         .exceptionallyCompose(
             failure -> {
- if (request.getPrevKv() || !EtcdErrors.isFor(failure, Reason.TOO_MUCH_AT_ONCE)) {
- return CompletableFuture.failedFuture(failure);
- }
- return forwarded ? CompletableFuture.failedFuture(ErrorTexts.forEarlierRelease(EtcdErrors.of(failure).getStatus())) : CompletableFuture.supplyAsync(() -> inParts(request), threads);
- });
+              if (request.getPrevKv() || !EtcdErrors.isFor(failure, Reason.TOO_MUCH_AT_ONCE)) {
+                return CompletableFuture.failedFuture(failure);
+              }
+              return forwarded
+                  ? CompletableFuture.failedFuture(
+                      ErrorTexts.forEarlierRelease(EtcdErrors.of(failure).getStatus()))
+                  : CompletableFuture.supplyAsync(() -> inParts(request), threads);
+            });
   }
 
   private EncodedResponse inParts(DeleteRangeRequest request) {

@@ -222,7 +222,9 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
   }
 
   private GatewayHttpExchange beginExchange(ChannelHandlerContext context, HttpRequest head) {
-    var exchange = new GatewayHttpExchange(context, port, head, client, gateway::isLeaving, () -> endExchange(context));
+    var exchange =
+        new GatewayHttpExchange(
+            context, port, head, client, gateway::isLeaving, () -> endExchange(context));
     unanswered = Optional.of(exchange);
     return exchange;
   }

@@ -1,10 +1,10 @@
 package sys.storage.raft.node.gateway;
 
-import io.grpc.Metadata;
-import sys.storage.raft.node.state.command.EtcdErrorText;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import sys.storage.raft.node.rpc.ErrorTexts;
+import sys.storage.raft.node.state.command.EtcdErrorText;
 
 /** Writes errors as JSON in etcd's format. */
 final class JsonErrors {

@@ -30,6 +30,7 @@ public final class OptionalMaskConnection extends WebSocketConnection {
   private final WebSocketCoreSession session;
   private volatile long pongNanos = System.nanoTime();
   private volatile boolean sendingReceipt;
+
   private OptionalMaskConnection(
       WebSocketConnection original, Connector connector, WebSocketCoreSession session) {
     super(

@@ -13,8 +13,8 @@ import sys.storage.raft.node.store.Store;
 final class CatchUp implements AutoCloseable {
 
   /**
-   * How long a member that has replayed its log waits for a further entry. It then serves
-   * like any member that lags or is cut off, because local reads must work without a majority.
+   * How long a member that has replayed its log waits for a further entry. It then serves like any
+   * member that lags or is cut off, because local reads must work without a majority.
    */
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
 

@@ -26,8 +26,8 @@ record ClientPorts(ApiPort api, Optional<EtcdPort> etcd, ShutdownDrain drain)
   static PortBinding etcdBinding(NodeSettings settings) {
     // A member starts even if the default port is taken, because it may run beside a real etcd.
     return new PortBinding(
-            new InetSocketAddress(settings.bindAddress, settings.etcdPort),
-            settings.needsEtcdPort || settings.etcdPort != NodeSettings.ETCD_PORT);
+        new InetSocketAddress(settings.bindAddress, settings.etcdPort),
+        settings.needsEtcdPort || settings.etcdPort != NodeSettings.ETCD_PORT);
   }
 
   static ClientPorts open(

@@ -27,7 +27,9 @@ record Credentials(Optional<NodeTls> tls, AdminAuthenticator admin, ClusterClock
     Optional<Path> directory = settings.tlsDir();
     var clock = new ClusterClock(settings.wallClock, System::nanoTime);
     return new Credentials(
-        directory.isPresent() ? Optional.of(NodeTls.open(directory.get(), clock)) : Optional.empty(),
+        directory.isPresent()
+            ? Optional.of(NodeTls.open(directory.get(), clock))
+            : Optional.empty(),
         new AdminAuthenticator(settings.adminSecrets()),
         clock);
   }

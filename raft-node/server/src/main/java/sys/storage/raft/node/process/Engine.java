@@ -126,8 +126,7 @@ final class Engine implements AutoCloseable {
             faults.map(injected -> injected.receiving(receive)).orElse(receive),
             node::peerUnreachable);
     Consumer<List<Message>> network = transport::send;
-    send =
-        faults.map(injected -> injected.sending(network)).orElse(network);
+    send = faults.map(injected -> injected.sending(network)).orElse(network);
     calls = new NodeHttpClient(credentials.tls());
     reports = new PeerAdminClient(addresses, calls, credentials.admin());
     clocks = new ClockProbe(credentials.clock(), reports);

@@ -116,7 +116,8 @@ public final class NodeProcess implements AutoCloseable {
     var background = new BackgroundWork(engine, split);
     ClusterAlarms alarms = background.alarms();
     var internal = InternalPorts.open(settings, credentials, engine, alarms, view);
-    var clients = ClientPorts.open(settings, credentials.tls(), engine, background, feed, etcdBinding);
+    var clients =
+        ClientPorts.open(settings, credentials.tls(), engine, background, feed, etcdBinding);
     return new NodeProcess(credentials, engine, background, internal, clients);
   }
 

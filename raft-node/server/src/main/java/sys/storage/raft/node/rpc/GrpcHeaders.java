@@ -1,6 +1,5 @@
 package sys.storage.raft.node.rpc;
 
-import sys.storage.raft.node.state.command.EtcdErrorText;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.grpc.Metadata;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import sys.storage.raft.node.state.command.EtcdErrorText;
 
 /** Reads and writes the HTTP/2 headers of gRPC, as PROTOCOL-HTTP2.md of gRPC defines them. */
 final class GrpcHeaders {

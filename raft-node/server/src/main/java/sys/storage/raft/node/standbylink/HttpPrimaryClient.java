@@ -72,7 +72,9 @@ final class HttpPrimaryClient implements PrimaryClient, AutoCloseable {
   HttpPrimaryClient(PrimaryAccess access, Optional<UUID> standby) throws IOException {
     this.standby = standby;
     this.access = access;
-    this.http = HttpClients.client(BudgetedThreadPool.ofClient("primary"), StandbyClientTls.context(access));
+    this.http =
+        HttpClients.client(
+            BudgetedThreadPool.ofClient("primary"), StandbyClientTls.context(access));
     http.setConnectTimeout(CONNECT_TIMEOUT.toMillis());
     http.setFollowRedirects(false);
     try {

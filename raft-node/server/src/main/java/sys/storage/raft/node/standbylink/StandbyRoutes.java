@@ -121,7 +121,10 @@ public final class StandbyRoutes {
         CommittedLogReader.read(cluster.state(), this::entries, epoch, after, confirmed);
     if (page.kind() == PrimaryLogPage.Kind.ENTRIES) {
       int count = page.entries().size();
-      cluster.store().local().logExported(after, count, after + count >= page.hash().appliedIndex());
+      cluster
+          .store()
+          .local()
+          .logExported(after, count, after + count >= page.hash().appliedIndex());
     }
     try (DataOutputStream out = begin(ctx, page.entries().stream().mapToLong(Entry::size).sum())) {
       page.writeTo(out);

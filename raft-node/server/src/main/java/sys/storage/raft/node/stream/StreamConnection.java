@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -218,7 +219,7 @@ final class StreamConnection {
   }
 
   private void start(PendingRequest asked, StreamRequest request) {
-    switch (phase.get()) {
+    switch (Objects.requireNonNull(phase.get())) {
       case SERVING -> execute(asked, request);
       case REFUSING -> error(asked, Status.NO_LEADER, STOPPING);
       case CLOSING -> free(asked);

@@ -109,8 +109,10 @@ public final class StreamRoute implements Drainable {
           }
           return new StreamWebSocketListener(
               session ->
-                  opened(new StreamConnection(
-                      node, state, router, addresses, memory, user, metrics, clientLog, session)),
+                  opened(
+                      new StreamConnection(
+                          node, state, router, addresses, memory, user, metrics, clientLog,
+                          session)),
               open::remove,
               memory,
               metrics);

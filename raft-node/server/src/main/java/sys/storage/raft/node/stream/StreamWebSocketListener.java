@@ -55,7 +55,8 @@ public final class StreamWebSocketListener implements Session.Listener {
   StreamWebSocketListener(
       Function<Session, StreamConnection> opener,
       Consumer<StreamConnection> whenClosed,
-      MemoryAccount memory, StreamMetrics metrics) {
+      MemoryAccount memory,
+      StreamMetrics metrics) {
     this.whenClosed = whenClosed;
     this.opener = opener;
     this.memory = memory;

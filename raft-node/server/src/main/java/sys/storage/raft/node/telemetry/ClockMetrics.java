@@ -40,7 +40,8 @@ public final class ClockMetrics {
             gauge.register(
                 probe.measurements().stream()
                     .<MultiGauge.Row<?>>map(
-                        it -> MultiGauge.Row.of(Tags.of("peer", it.peer()), value.applyAsDouble(it)))
+                        it ->
+                            MultiGauge.Row.of(Tags.of("peer", it.peer()), value.applyAsDouble(it)))
                     .toList(),
                 true));
   }

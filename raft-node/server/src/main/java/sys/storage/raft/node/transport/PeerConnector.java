@@ -75,7 +75,9 @@ final class PeerConnector implements AutoCloseable {
   }
 
   private WebSocketClient client() {
-    HttpClient http = HttpClients.client(BudgetedThreadPool.ofClient("peer-client"), tls, new InlineClientConnector());
+    HttpClient http =
+        HttpClients.client(
+            BudgetedThreadPool.ofClient("peer-client"), tls, new InlineClientConnector());
     http.setByteBufferPool(FrameBuffers.pool());
     http.setConnectTimeout(TIMEOUT.toMillis());
     if (tls.isPresent()) {

@@ -74,7 +74,8 @@ final class PeerLinks implements AutoCloseable {
     return PeerLink.isLarge(message, LARGE_BYTES);
   }
 
-  private PeerLink link(ConcurrentHashMap<MemberId, PeerLink> all, MemberId peer, Duration silence) {
+  private PeerLink link(
+      ConcurrentHashMap<MemberId, PeerLink> all, MemberId peer, Duration silence) {
     PeerLink link = all.get(peer);
     return link != null
         ? link

@@ -41,7 +41,8 @@ public final class MajorityRecovery {
    * @param chosen the survivor; if empty, the failure recommends one. The choice is the user's,
    *     because a repeated command must not create a second cluster while the first one restarts
    */
-  public void run(Optional<String> chosen, Steps.Timeout timeout) throws Failure, InterruptedException {
+  public void run(Optional<String> chosen, Steps.Timeout timeout)
+      throws Failure, InterruptedException {
     Survey survey = Survey.take(names, members);
     survey.lines().forEach(progress);
     if (!survey.silent().isEmpty()) {

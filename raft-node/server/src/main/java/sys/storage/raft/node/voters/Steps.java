@@ -77,7 +77,8 @@ public final class Steps {
     } while (Duration.ofNanos(System.nanoTime() - started).compareTo(timeout.length()) < 0);
     throw new Failure(
         "the change is not complete after %d s%s: run the same command again to continue"
-            .formatted(timeout.length().toSeconds(), timeout.sinceProgress() ? " without progress" : ""));
+            .formatted(
+                timeout.length().toSeconds(), timeout.sinceProgress() ? " without progress" : ""));
   }
 
   static <T> T result(Answer<T> answer) throws Failure, NotYet {

@@ -154,7 +154,8 @@ class BackupEvidenceTest {
 
   private static String token(KeyValueState state, ByteString secret) {
     Accounts accounts = state.rights().accounts();
-    return new Tokens(() -> secret, System::currentTimeMillis).sign(accounts, accounts.caller(Accounts.ROOT));
+    return new Tokens(() -> secret, System::currentTimeMillis)
+        .sign(accounts, accounts.caller(Accounts.ROOT));
   }
 
   private static int read(TestNode node, String token) throws Exception {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.etcd.api.AuthEnableRequest;
@@ -24,6 +25,7 @@ import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.testing.TestCluster;
 
 /** Tokens work on all members, whatever one clock says and wherever they were used. */
+@Tag("long")
 class WrongClockTest {
 
   private final TestCluster cluster;
@@ -98,12 +100,18 @@ class WrongClockTest {
     String used = logIn(cluster.node("n0"));
     String idle = logIn(cluster.node("n1"));
     for (int i = 0; i < 2; i++) {
-      cluster.nodes().forEach(it -> cluster.addresses().moveClock(it.id().name(), Duration.ofMinutes(45)));
+      cluster
+          .nodes()
+          .forEach(it -> cluster.addresses().moveClock(it.id().name(), Duration.ofMinutes(45)));
       for (TestNode node : cluster.nodes()) {
-        await().atMost(Duration.ofMinutes(1)).until(() -> offsetsInMinutes(node).equals(List.of(0L, 0L)));
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .until(() -> offsetsInMinutes(node).equals(List.of(0L, 0L)));
       }
       assertThat(accepts(cluster.node("n0"), used)).isTrue();
     }
-    await().atMost(Duration.ofMinutes(1)).until(() -> !accepts(cluster.node("n2"), idle) && accepts(cluster.node("n2"), used));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> !accepts(cluster.node("n2"), idle) && accepts(cluster.node("n2"), used));
   }
 }

@@ -1,6 +1,5 @@
 package sys.storage.raft.node.etcd;
 
-import io.grpc.stub.MetadataUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static sys.storage.harness.patience.Eventually.await;
@@ -8,6 +7,7 @@ import static sys.storage.raft.node.testing.EtcdClient.bytes;
 import static sys.storage.raft.node.testing.TestCluster.ok;
 
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -171,8 +171,12 @@ class EtcdApiTest extends SharedCluster {
   void aRequestThatIsTooLargeGetsEtcdsErrorAndASeparateReason() {
     for (TestNode node : cluster().nodes()) {
       EtcdClient client = cluster().etcd(node);
-      assertThatThrownBy(() -> client.put("long", "x".repeat(1_600_000))).hasMessage("INVALID_ARGUMENT: etcdserver: request is too large").satisfies(error -> assertThat(EtcdClient.reasonOf(error)).contains("1.5 MiB"));
-      assertThatThrownBy(() -> client.put("k".repeat(5_000), "x")).hasMessage("INVALID_ARGUMENT: etcdserver: request is too large").satisfies(error -> assertThat(EtcdClient.reasonOf(error)).contains("4096 bytes"));
+      assertThatThrownBy(() -> client.put("long", "x".repeat(1_600_000)))
+          .hasMessage("INVALID_ARGUMENT: etcdserver: request is too large")
+          .satisfies(error -> assertThat(EtcdClient.reasonOf(error)).contains("1.5 MiB"));
+      assertThatThrownBy(() -> client.put("k".repeat(5_000), "x"))
+          .hasMessage("INVALID_ARGUMENT: etcdserver: request is too large")
+          .satisfies(error -> assertThat(EtcdClient.reasonOf(error)).contains("4096 bytes"));
     }
   }
 
@@ -191,11 +195,19 @@ class EtcdApiTest extends SharedCluster {
             .setRangeEnd(bytes("large0"))
             .build();
     assertThatThrownBy(() -> client.keys.deleteRange(deletion.toBuilder().setPrevKv(true).build()))
-        .hasMessage("INVALID_ARGUMENT: etcdserver: request is too large").satisfies(error -> assertThat(EtcdClient.reasonOf(error)).contains("16 MiB"));
-    var relayed = cluster().etcd(cluster().leader()).keys.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(CallHeadersInterceptor.forwardedBy("earlier")));
+        .hasMessage("INVALID_ARGUMENT: etcdserver: request is too large")
+        .satisfies(error -> assertThat(EtcdClient.reasonOf(error)).contains("16 MiB"));
+    var relayed =
+        cluster()
+            .etcd(cluster().leader())
+            .keys
+            .withInterceptors(
+                MetadataUtils.newAttachHeadersInterceptor(
+                    CallHeadersInterceptor.forwardedBy("earlier")));
     assertThatThrownBy(() -> relayed.deleteRange(deletion))
         .as("the text on which a member of an earlier release divides the range")
-        .hasMessageEndingWith("etcdserver: request is too large: one transaction reads and deletes 16 MiB at most");
+        .hasMessageEndingWith(
+            "etcdserver: request is too large: one transaction reads and deletes 16 MiB at most");
     assertThat(client.keys.deleteRange(deletion).getDeleted()).isEqualTo(18);
     assertThat(client.get("large/7")).isEmpty();
     assertThat(client.get("large0")).hasSize(1);

@@ -75,7 +75,9 @@ class LargeRepliesTest {
       var put = PutRequest.newBuilder().setKey(bytes("new")).setValue(bytes(LARGE));
       TxnRequest readsItsOwnWrite =
           reads(127, "new").addSuccess(0, RequestOp.newBuilder().setRequestPut(put)).build();
-      assertThatThrownBy(() -> etcd.keys.txn(readsItsOwnWrite)).hasMessage("INVALID_ARGUMENT: etcdserver: request is too large").satisfies(error -> assertThat(EtcdClient.reasonOf(error)).contains("16 MiB"));
+      assertThatThrownBy(() -> etcd.keys.txn(readsItsOwnWrite))
+          .hasMessage("INVALID_ARGUMENT: etcdserver: request is too large")
+          .satisfies(error -> assertThat(EtcdClient.reasonOf(error)).contains("16 MiB"));
 
       for (int i = 0; i < 60; i++) {
         assertThat(etcd.keys.txn(reads(3, "k").build()).getResponsesCount()).isEqualTo(3);

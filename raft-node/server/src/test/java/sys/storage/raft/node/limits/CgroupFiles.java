@@ -13,7 +13,8 @@ record CgroupFiles(Path directory) {
 
   /** As on most machines with v1, there is also a hierarchy of v2 without controllers. */
   CgroupFiles v1(String group, String root) throws IOException {
-    return write("cgroup", "0::/\n8:pids:G\n4:memory:G\n3:cpuset:/\n1:cpu,cpuacct:G".replace("G", group))
+    return write(
+            "cgroup", "0::/\n8:pids:G\n4:memory:G\n3:cpuset:/\n1:cpu,cpuacct:G".replace("G", group))
         .write(
             "mountinfo",
             String.join(

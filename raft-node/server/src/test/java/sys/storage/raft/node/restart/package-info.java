@@ -3,4 +3,3 @@
 package sys.storage.raft.node.restart;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -87,9 +87,7 @@ class PathFaultsTest {
 
       // The client's wait ends before the value has arrived.
       var unused =
-          call(
-              follower,
-              "Put key: 'k' value: '%s'".formatted(TextFormat.escapeBytes(value)));
+          call(follower, "Put key: 'k' value: '%s'".formatted(TextFormat.escapeBytes(value)));
 
       await("the value at the follower")
           .atMost(Duration.ofSeconds(30))

@@ -1,6 +1,5 @@
 package sys.storage.raft.node.standbylink;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
 import static sys.storage.raft.node.testing.TestCluster.PATIENCE;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.Json;

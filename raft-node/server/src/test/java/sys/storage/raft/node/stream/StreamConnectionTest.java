@@ -168,7 +168,10 @@ class StreamConnectionTest {
     try (RaftNode node = blankNode(directory)) {
       var socket =
           new StreamWebSocketListener(
-              _ -> connection(node), _ -> {}, account, new StreamMetrics(new SimpleMeterRegistry()));
+              _ -> connection(node),
+              _ -> {},
+              account,
+              new StreamMetrics(new SimpleMeterRegistry()));
       socket.onWebSocketOpen(session);
       mayDemand.set(false);
 

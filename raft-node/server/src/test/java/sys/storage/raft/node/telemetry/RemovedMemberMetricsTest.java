@@ -2,7 +2,6 @@ package sys.storage.raft.node.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
-import static sys.storage.raft.node.testing.TestCluster.PATIENCE;
 import static sys.storage.raft.node.testing.TestCluster.ok;
 
 import java.net.URI;

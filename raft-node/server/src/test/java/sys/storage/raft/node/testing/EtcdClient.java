@@ -1,15 +1,15 @@
 package sys.storage.raft.node.testing;
 
-import java.util.Optional;
-import io.grpc.Metadata;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.handler.ssl.SslContext;
 import java.util.List;
+import java.util.Optional;
 import sys.storage.raft.etcd.api.CompactionRequest;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.KVGrpc;
@@ -62,7 +62,9 @@ public final class EtcdClient implements AutoCloseable {
   /** Returns the explanation that a member has sent beside an error. */
   public static String reasonOf(Throwable error) {
     var key = Metadata.Key.of("raft-reason", Metadata.ASCII_STRING_MARSHALLER);
-    return Optional.ofNullable(Status.trailersFromThrowable(error)).map(it -> it.get(key)).orElse("");
+    return Optional.ofNullable(Status.trailersFromThrowable(error))
+        .map(it -> it.get(key))
+        .orElse("");
   }
 
   public static ByteString bytes(String text) {

@@ -18,6 +18,7 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import sys.storage.raft.node.testing.TestCluster;
 import sys.storage.raft.node.testing.TlsFixture;
 
 /** A certificate stops working on every port when anything that made it valid ends. */
+@Tag("long")
 class CertificateLapseTest {
 
   private static final String HOST = TlsFixture.HOST;

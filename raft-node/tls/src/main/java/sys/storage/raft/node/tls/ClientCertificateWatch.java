@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the client certificate in use whose renewal is most overdue. Lifetimes range from minutes to
- * years, so the measure is the share of the lifetime that is left. Thread-safe.
+ * Finds the client certificate in use whose renewal is most overdue. Lifetimes range from minutes
+ * to years, so the measure is the share of the lifetime that is left. Thread-safe.
  */
 public final class ClientCertificateWatch {
 

@@ -26,7 +26,8 @@ public final class HttpClients {
   }
 
   /** Creates a client that opens its connections with the given connector. */
-  public static HttpClient client(QueuedThreadPool threads, Optional<NodeTls> tls, ClientConnector connector) {
+  public static HttpClient client(
+      QueuedThreadPool threads, Optional<NodeTls> tls, ClientConnector connector) {
     return client(
         threads, connector, tls.<SslContextFactory.Client>map(Tls::new).orElseGet(NoTls::new));
   }

@@ -17,9 +17,8 @@ import sys.storage.raft.client.tls.UnusableFileException;
 
 /**
  * The member's certificate and TLS mode. The files are checked for changes every second. A new
- * certificate applies to new connections, and new CAs to open ones too.
- * Unusable files are reported, and the previous configuration stays in
- * use. Thread-safe.
+ * certificate applies to new connections, and new CAs to open ones too. Unusable files are
+ * reported, and the previous configuration stays in use. Thread-safe.
  */
 public final class NodeTls implements AutoCloseable {
 

@@ -35,7 +35,7 @@ final class TrustDomain {
   }
 
   private SSLContext newContext() {
-    SSLContext created = credentials.context(new DatedTrustManager(authorities, clock));
+    SSLContext created = credentials.context(new DatedTrust(authorities, clock));
     created.getServerSessionContext().setSessionTimeout(SESSION_SECONDS);
     return created;
   }

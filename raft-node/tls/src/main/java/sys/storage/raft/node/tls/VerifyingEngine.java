@@ -19,12 +19,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The TLS engine of every port. It decrypts a caller's bytes only while the caller's chain is valid
- * and trusted, so no protocol above it needs a check of its own. A record costs a look at the clock,
- * because a verdict holds until the chain expires or the CAs change.
+ * and trusted, so no protocol above it needs a check of its own. A record costs a look at the
+ * clock, because a verdict holds until the chain expires or the CAs change.
  *
  * <p>An outgoing connection is verified only when it opens, since the called member cannot show a
- * renewed certificate on it. A member whose certificate has lapsed is cut off all the same: it sends
- * its Raft messages as a caller.
+ * renewed certificate on it. A member whose certificate has lapsed is cut off all the same: it
+ * sends its Raft messages as a caller.
  */
 public final class VerifyingEngine extends ForwardingEngine {
 

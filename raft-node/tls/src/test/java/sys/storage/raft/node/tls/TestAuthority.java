@@ -84,7 +84,8 @@ public final class TestAuthority {
 
   public Issued issueUntil(Instant notAfter, String... hosts) {
     KeyPair own = keys();
-    return new Issued(sign(new X500Name("CN=a member"), own, notAfter, false, hosts), own, intermediates);
+    return new Issued(
+        sign(new X500Name("CN=a member"), own, notAfter, false, hosts), own, intermediates);
   }
 
   private static KeyPair keys() {

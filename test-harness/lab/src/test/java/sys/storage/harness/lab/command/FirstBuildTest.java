@@ -52,8 +52,9 @@ final class FirstBuildTest {
   void copyScriptsAndStartMirror() throws Exception {
     Files.createDirectories(clone.resolve("bin"));
     Files.createDirectories(clone.resolve("scripts"));
-    try (Stream<Path> scripts =
-        Stream.concat(Files.list(PROJECT.resolve("bin")), Files.list(PROJECT.resolve("scripts")))) {
+    try (Stream<Path> programs = Files.list(PROJECT.resolve("bin"));
+        Stream<Path> internal = Files.list(PROJECT.resolve("scripts"))) {
+      Stream<Path> scripts = Stream.concat(programs, internal);
       for (Path file : Stream.concat(scripts, Stream.of(PROJECT.resolve("Makefile"))).toList()) {
         Files.copy(
             file, clone.resolve(PROJECT.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);

@@ -126,7 +126,12 @@ final class MetricsPageTest {
                   send(http, "GET", node.api().resolve("/kv/k"));
                   send(http, "POST", node.etcd().resolve("/v3/maintenance/status"));
                   String scrape = send(http, "GET", node.api().resolve("/metrics"));
-                  if (Stream.of("raft_peer_lag", "raft_peer_clock", "raft_peer_round_trip", "grpc_server_handling", "raft_http_requests")
+                  if (Stream.of(
+                          "raft_peer_lag",
+                          "raft_peer_clock",
+                          "raft_peer_round_trip",
+                          "grpc_server_handling",
+                          "raft_http_requests")
                       .allMatch(scrape::contains)) {
                     return found.add(scrape);
                   }

@@ -70,7 +70,8 @@ class LimitRangeTest {
   }
 
   /** Returns the number of values that were stored before one was refused for lack of room. */
-  private static int fill(TestCluster test, String prefix) throws IOException, InterruptedException {
+  private static int fill(TestCluster test, String prefix)
+      throws IOException, InterruptedException {
     var _ = test.leader();
     URI member = test.apiAddresses().getFirst();
     // KvClient would retry the refused write until its deadline.

@@ -1,6 +1,5 @@
 package sys.storage.harness.lab.operator;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.lab.operator.OperatedCluster.NAME;
 import static sys.storage.harness.lab.operator.OperatedCluster.await;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import sys.storage.raftcluster.api.RaftCluster;

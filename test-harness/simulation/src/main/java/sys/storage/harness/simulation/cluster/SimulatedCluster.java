@@ -125,7 +125,8 @@ public final class SimulatedCluster implements Surroundings {
     String to = message.envelope().to().name();
     timeline.hash().add(message.envelope().term());
     String from = message.envelope().from().name();
-    interceptor.sent(message, sent -> network.carry(from, to, dataBytes(sent), () -> machine(to).receive(sent)));
+    interceptor.sent(
+        message, sent -> network.carry(from, to, dataBytes(sent), () -> machine(to).receive(sent)));
   }
 
   private static long dataBytes(Message message) {

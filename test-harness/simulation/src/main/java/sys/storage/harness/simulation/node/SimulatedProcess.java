@@ -100,7 +100,8 @@ public final class SimulatedProcess {
             new MemberStatusBuilder(node, mode, violations));
     node.start(around);
     // A member behind a slow link is promised to catch up only while the volume has room.
-    new SmallVolume(life, setUp).watch(() -> node.member().filter(_ -> !surroundings.hasSlowLink()));
+    new SmallVolume(life, setUp)
+        .watch(() -> node.member().filter(_ -> !surroundings.hasSlowLink()));
     store.start();
   }
 

@@ -141,8 +141,9 @@ public final class Tokens {
   }
 
   /**
-   * Returns when each token was last used on any member, in milliseconds. The keys are digests, with
-   * which nobody can log in. Reported uses are passed on, so that they survive a rolling restart.
+   * Returns when each token was last used on any member, in milliseconds. The keys are digests,
+   * with which nobody can log in. Reported uses are passed on, so that they survive a rolling
+   * restart.
    */
   public Map<String, Long> uses() {
     var own = new HashMap<String, Long>();

@@ -10,12 +10,12 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import sys.storage.raft.client.tls.TrustedAuthorities;
 
 /** Verifies full handshakes by the given clock, which the JDK's trust manager cannot do. */
-final class DatedTrustManager extends X509ExtendedTrustManager {
+final class DatedTrust extends X509ExtendedTrustManager {
 
   private final TrustedAuthorities authorities;
   private final InstantSource clock;
 
-  DatedTrustManager(TrustedAuthorities authorities, InstantSource clock) {
+  DatedTrust(TrustedAuthorities authorities, InstantSource clock) {
     this.authorities = authorities;
     this.clock = clock;
   }
@@ -30,8 +30,7 @@ final class DatedTrustManager extends X509ExtendedTrustManager {
   }
 
   @Override
-  public void checkClientTrusted(X509Certificate[] chain, String type)
-      throws CertificateException {
+  public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
     judgeOf(chain).checkClientTrusted(chain, type);
   }
 
@@ -48,8 +47,7 @@ final class DatedTrustManager extends X509ExtendedTrustManager {
   }
 
   @Override
-  public void checkServerTrusted(X509Certificate[] chain, String type)
-      throws CertificateException {
+  public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
     judgeOf(chain).checkServerTrusted(chain, type);
   }
 
