@@ -139,7 +139,7 @@ built-once: system-fits
 T :=
 all_results = -T 2 -Dmaven.test.failure.ignore=true -Dtest.seed=$(or $(SEED),1)
 short_lived := -Dtest.compilers=-XX:TieredStopAtLevel=1
-test: $(if $(T)$(QUICK),built-once,build) ## run the tests: 10 minutes; QUICK=1: 2; T=Name: one class
+test: $(if $(T)$(QUICK),built-once,build) ## run the tests: 9 minutes; QUICK=1: 2; T=Name: one class
 ifneq ($(T),)
 	@modules=$$(scripts/modules-of-tests '$(T)') && \
 	 $(TESTS) $(all_results) -pl "$$modules" -am -Dtest='$(T)' -Dexcluded.groups=real

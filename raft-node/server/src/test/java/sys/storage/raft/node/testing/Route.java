@@ -24,16 +24,16 @@ public record Route(String method, String path) {
 
   /** Finds the routes of the admin API. */
   public static List<Route> ofAdministrators(TestNode node) throws ReflectiveOperationException {
-    return of(node, "adminPort");
+    return of(node, "internal", "admin");
   }
 
   /** Finds the routes for clients. */
   public static List<Route> ofClients(TestNode node) throws ReflectiveOperationException {
-    return of(node, "apiPort");
+    return of(node, "clients", "api");
   }
 
-  private static List<Route> of(TestNode node, String port) throws ReflectiveOperationException {
-    Object http = field(field(node.process(), port), "port");
+  private static List<Route> of(TestNode node, String part, String port) throws ReflectiveOperationException {
+    Object http = field(field(field(node.process(), part), port), "port");
     InternalRouter router = ((Javalin) field(http, "javalin")).unsafe.internalRouter;
     return Stream.concat(
             router.allHttpHandlers().stream()
