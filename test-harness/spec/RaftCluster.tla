@@ -176,14 +176,15 @@ Write(l) ==
 
 \* Only a conflict removes entries, so a delayed append does not shorten the log.
 Merged(log, l, index) ==
-    IF Agree(log, l.log, index) THEN log
+    IF index = 0 \/ Agree(log, l.log, index) THEN log
     ELSE LET common == Common(log, l.log) IN Prefix(log, common) \o SubSeq(l.log, common + 1, index)
 
-\* Member m stores the entries up to the index, and acknowledges them.
+\* Member m stores the entries up to the index, and acknowledges them. The index is 0 if a probe
+\* without entries meets an empty log.
 Replicate(l, m, index) ==
     /\ m \notin gone
     /\ disk[m].term <= l.term
-    /\ index \in DOMAIN l.log
+    /\ index \in 0..Len(l.log)
     /\ m \in Recipients(l)
     /\ disk' = [disk EXCEPT ![m].term = l.term,
                             ![m].vote = IF disk[m].term = l.term THEN @ ELSE None,

@@ -51,6 +51,13 @@ class TraceCheckerTest {
   }
 
   @Test
+  void aProbeWithoutEntriesMayBeAcknowledgedAtTheStartOfTheLog() throws Exception {
+    String probe = "a/1 Replicate 2 2 2 1 0\na/1 EndTurn 2 2 2 1 3\na/1 Durable 2 2 2 1 3\n";
+    Trace probed = trace("probed", TRACE.replace("a/1 Commit", probe + "a/1 Commit"));
+    assertThat(checker.refusal(List.of(probed))).isEmpty();
+  }
+
+  @Test
   void anEmptyOrTornTraceIsNotAccepted() {
     assertThatThrownBy(() -> trace("empty", "")).hasMessageContaining("does not begin");
     assertThatThrownBy(() -> trace("torn", TRACE + "a/1 Commit 2 2"))
