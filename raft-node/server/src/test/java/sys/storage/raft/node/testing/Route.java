@@ -32,7 +32,8 @@ public record Route(String method, String path) {
     return of(node, "clients", "api");
   }
 
-  private static List<Route> of(TestNode node, String part, String port) throws ReflectiveOperationException {
+  private static List<Route> of(TestNode node, String part, String port)
+      throws ReflectiveOperationException {
     Object http = field(field(field(node.process(), part), port), "port");
     InternalRouter router = ((Javalin) field(http, "javalin")).unsafe.internalRouter;
     return Stream.concat(

@@ -20,7 +20,8 @@ final class ClassNamesTest {
   private static final Pattern WORD = Pattern.compile("\\b([A-Z]\\w+)");
 
   /** Names that belong to etcd's client, to S3 and to systemd. */
-  private static final Set<String> FOREIGN = Set.of("TestCompact", "TimeToLive", "AccessDenied", "MemoryMax");
+  private static final Set<String> FOREIGN =
+      Set.of("TestCompact", "TimeToLive", "AccessDenied", "MemoryMax");
 
   @Test
   void aClassIsInTheFoldersThatPrecedeItsName() throws IOException {

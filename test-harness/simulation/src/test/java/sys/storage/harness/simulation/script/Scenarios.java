@@ -153,7 +153,8 @@ final class Scenarios {
       case "Duration" -> durations();
       case "double" -> Arbitraries.doubles().between(0, 1);
       case "boolean" -> Arbitraries.of(true, false);
-      case "int" -> Arbitraries.integers().between(name.matches("replicas|bytesPerSecond") ? 1 : 0, 7);
+      case "int" ->
+          Arbitraries.integers().between(name.matches("replicas|bytesPerSecond") ? 1 : 0, 7);
       case "long" -> Arbitraries.longs().between(0, 1L << 50);
       case "OptionalInt" ->
           Arbitraries.integers()
