@@ -37,6 +37,12 @@ final class Peer {
   /** Whether the entries up to {@link #initialLastIndex} that the peer lacked were large. */
   boolean largeBacklog;
 
+  /**
+   * The least match of a peer that has caught up. An accepted probe proves nothing about the
+   * entries that were left out of it, so the peer must acknowledge those too.
+   */
+  long leastCaughtUpMatch = 1;
+
   Peer(MemberId member, Progress progress, CatchUp catchUp) {
     this.member = member;
     this.progress = progress;

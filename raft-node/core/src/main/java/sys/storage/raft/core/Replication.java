@@ -273,6 +273,7 @@ final class Replication {
       bytes += entry.size();
     }
     if (bytes > MAX_PROBE_BYTES && peer.progress.state() == Progress.State.PROBE) {
+      peer.leastCaughtUpMatch = previous + entries.size();
       sendAppend(peer, List.of());
       return;
     }
@@ -376,6 +377,7 @@ final class Replication {
   boolean isCaughtUp(Peer peer) {
     return isActive(peer)
         && peer.progress.state() == Progress.State.REPLICATE
+        && peer.progress.match() >= peer.leastCaughtUpMatch
         && (!peer.largeBacklog || peer.progress.match() >= peer.initialLastIndex)
         && peer.progress.match() >= node.log.lastIndex() - node.options.promotionLagEntries();
   }

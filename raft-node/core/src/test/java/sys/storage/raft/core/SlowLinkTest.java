@@ -135,6 +135,19 @@ class SlowLinkTest {
   }
 
   @Test
+  void aPeerThatHasOnlyAcceptedAProbeWithoutItsEntriesHasNotCaughtUp() {
+    Entry entry = Entry.create(2, 1, 0, Entry.Kind.COMMAND, new byte[10_000]);
+    core.receive(core.append(B, 1, 1, 1, 2, entry));
+    core.sync();
+    core.lead(B).receive(new Message.AppendResponse(core.from(C), false, 0, 2, 0, 0));
+    core.receive(core.accepted(C, 0));
+    assertThat(core.status().peers().getLast().caughtUp()).isFalse();
+
+    core.receive(core.accepted(C, 3));
+    assertThat(core.status().peers().getLast().caughtUp()).isTrue();
+  }
+
+  @Test
   void readsDoNotFloodALinkThatIsBusy() {
     core.lead(B).receive(core.accepted(B, 2));
     int heartbeats = 0;
