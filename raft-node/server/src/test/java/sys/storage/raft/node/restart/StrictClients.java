@@ -81,7 +81,7 @@ final class StrictClients implements AutoCloseable {
     repeat("admin", member -> isOk(Http.get(member.adminUri().resolve(AdvertisedUrls.PATH))));
   }
 
-  /** As etcd's Go client, it waits for a connection. As Kubernetes, it requires a leader. */
+  /** The stub waits for a connection and requires a leader, as Kubernetes' client does. */
   private boolean grpcPut() {
     var headers = new Metadata();
     headers.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");

@@ -81,7 +81,7 @@ class ServiceRestartTest {
     return test.cluster().pods().stream().map(pod -> pod.getMetadata().getUid()).toList();
   }
 
-  /** As etcd's Go client, the stub waits for a connection, and repeats no write. */
+  /** The stub waits for a connection and repeats no write, as etcd's Go client does. */
   private static KVGrpc.KVBlockingStub keys(ManagedChannel channel) {
     return KVGrpc.newBlockingStub(channel)
         .withWaitForReady()
