@@ -1,0 +1,71 @@
+package sys.storage.raftcluster.operator.plan;
+
+import java.util.Map;
+import java.util.Optional;
+import sys.storage.raftcluster.operator.observe.Observation;
+import sys.storage.raftcluster.operator.observe.ObservedPod;
+
+/**
+ * The rules that give each member a pod that can start. None needs a leader.
+ *
+ * <ol>
+ *   <li>A pod has lost its selector label: restore the label.
+ *   <li>A claim does not belong to the resource, waits for a volume of another storage class, or is
+ *       too small: {@link ClaimMaintenance}.
+ *   <li>A member has no pod: bring the pod back ({@link MissingPods}).
+ *   <li>A pod has not become ready and has an outdated template: replace it.
+ *   <li>An outdated pod was restored from another namespace: replace it ({@link CopiedVolumes}).
+ * </ol>
+ */
+final class PodRules {
+
+  private PodRules() {}
+
+  static Optional<Action> next(DesiredState desired, Observation seen) {
+    return unlabelledPods(seen)
+        .or(() -> ClaimMaintenance.next(desired, seen))
+        .or(() -> MissingPods.restore(desired, seen))
+        .or(() -> replaceBrokenPod(seen))
+        .or(() -> CopiedVolumes.renewPods(seen));
+  }
+
+  private static Optional<Action> unlabelledPods(Observation seen) {
+    return seen.workload().unlabelled().entrySet().stream()
+        .min(Map.Entry.comparingByKey())
+        .map(pod -> new Action.LabelPod(pod.getKey(), pod.getValue()));
+  }
+
+  /**
+   * Replaces a broken pod that a newer template may fix, even without a leader. The rolling update
+   * needs a leader, so without this rule a wrong image or memory unit could never be corrected.
+   *
+   * <p>A pod that is still starting or has been ready before is normally left to the rolling
+   * update, because the next majority may need its member.
+   */
+  private static Optional<Action> replaceBrokenPod(Observation seen) {
+    return seen.pods().values().stream()
+        .filter(pod -> pod.outdated() && !pod.terminating())
+        .filter(pod -> isBroken(seen, pod))
+        .filter(pod -> !MemberPodLifecycle.endsItsDisk(seen, pod))
+        .findFirst()
+        .map(
+            pod ->
+                MemberPodLifecycle.restart(
+                    seen,
+                    pod,
+                    "it has not become ready, and the pod template has changed since it was"
+                        + " created"));
+  }
+
+  private static boolean isBroken(Observation seen, ObservedPod pod) {
+    boolean answers = seen.node(pod.ordinal()).isPresent();
+    return switch (pod.readiness()) {
+      case DOWN -> !answers;
+      case STARTING -> !answers && !seen.recorded().bootstrapped();
+      // Without a leader, replace the pod even if it answers: its template may keep the members
+      // from reaching each other, and the rolling update runs only while there is a leader.
+      case OVERDUE -> !answers || seen.leader().asOptional().isEmpty();
+      case LOST, READY, STEADY -> false;
+    };
+  }
+}
