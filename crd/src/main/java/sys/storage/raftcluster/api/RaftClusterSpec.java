@@ -252,7 +252,18 @@ public record RaftClusterSpec(
                     + RaftClusterSpec.LONGEST_HISTORY_RETENTION
                     + ", for example 10m'")
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        String historyRetention) {
+        String historyRetention,
+    @JsonPropertyDescription("Type and annotations of the Service NAME-client")
+        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = ClientServiceSpec.class)
+        ClientServiceSpec clientService,
+    @JsonPropertyDescription("Enables authentication, with root's password from a Secret")
+        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = AuthSpec.class)
+        AuthSpec auth,
+    @JsonPropertyDescription(
+            "Permits a change of storageClassName and a smaller storageSize. The operator then"
+                + " replaces the members and their volumes one at a time. Off if unset")
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean replaceVolumes) {
 
   /** Variables of a node's container that only the operator sets. */
   public static final String RESERVED_NAMES =
@@ -295,6 +306,8 @@ public record RaftClusterSpec(
     replicaOf = replicaOf == null ? ReplicaOfSpec.NONE : replicaOf;
     healing = healing == null ? HealingSpec.NONE : healing;
     historyRetention = historyRetention == null ? "" : historyRetention;
+    clientService = clientService == null ? ClientServiceSpec.DEFAULTS : clientService;
+    auth = auth == null ? AuthSpec.NONE : auth;
   }
 
   /** A specification without TLS, backups, read replicas, a primary and healing. */
@@ -354,7 +367,10 @@ public record RaftClusterSpec(
         0,
         ReplicaOfSpec.NONE,
         HealingSpec.NONE,
-        "");
+        "",
+        ClientServiceSpec.DEFAULTS,
+        AuthSpec.NONE,
+        false);
   }
 
   /** The same order in every process: what is built from it is compared as text. */

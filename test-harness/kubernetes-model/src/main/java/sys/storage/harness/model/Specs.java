@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.SecurityContext;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import sys.storage.raftcluster.api.HealingSpec;
@@ -16,6 +18,7 @@ import sys.storage.raftcluster.api.SafetyMode;
 public final class Specs {
 
   private static final ReconfigSpec UNLIMITED = new ReconfigSpec("1000/s", 2, 0);
+  private static final KubernetesSerialization JSON = new KubernetesSerialization();
 
   private Specs() {}
 
@@ -42,6 +45,14 @@ public final class Specs {
   /** The same specification with healing. */
   public static RaftClusterSpec healing(RaftClusterSpec spec, int afterSeconds) {
     return with(spec, spec.readReplicas(), spec.replicaOf(), new HealingSpec(afterSeconds));
+  }
+
+  /** The same specification with other values for some top-level fields, given as in a manifest. */
+  public static RaftClusterSpec edited(RaftClusterSpec spec, Map<String, ?> fields) {
+    Map<?, ?> before = JSON.convertValue(spec, Map.class);
+    var after = new HashMap<Object, Object>(before);
+    after.putAll(fields);
+    return JSON.convertValue(after, RaftClusterSpec.class);
   }
 
   private static RaftClusterSpec with(
@@ -77,7 +88,10 @@ public final class Specs {
         readReplicas,
         replicaOf,
         healing,
-        spec.historyRetention());
+        spec.historyRetention(),
+        spec.clientService(),
+        spec.auth(),
+        spec.replaceVolumes());
   }
 
   /** In safe mode, without limits on the pace. */
