@@ -11,6 +11,7 @@ spec:
   # Deleting the RaftCluster by mistake must not delete the data.
   retainStorage: true
   # Replace a member whose Kubernetes node has been lost for ten minutes, and keep voters apart.
+  # Local volumes need this, because an upgrade of the node pool deletes one after the other.
   healing: {afterSeconds: 600}
   # Network volumes and other zones answer more slowly than the default of 300 ms assumes.
   electionTimeoutMs: 1000
@@ -20,6 +21,14 @@ spec:
     limits: {memory: 2Gi}
   tls:
     selfSigned: true
+  # The scheduler does not look at images, so name the architecture of yours: amd64 or arm64.
+  affinity:
+    nodeAffinity:
+      requiredDuringSchedulingIgnoredDuringExecution:
+        nodeSelectorTerms:
+          - matchExpressions:
+              - {key: kubernetes.io/arch, operator: In, values: [amd64]}
+  # The instance label leaves out read replicas, which could keep a voter from its volume's node.
   topologySpreadConstraints:
     - topologyKey: kubernetes.io/hostname
       maxSkew: 1
@@ -28,13 +37,13 @@ spec:
       # A tainted or cordoned node must not count as an empty place.
       nodeTaintsPolicy: Honor
       labelSelector:
-        matchLabels: {storage.sys/cluster: production}
+        matchLabels: {storage.sys/cluster: production, app.kubernetes.io/instance: production}
     - topologyKey: topology.kubernetes.io/zone
       maxSkew: 1
       whenUnsatisfiable: ScheduleAnyway
       nodeTaintsPolicy: Honor
       labelSelector:
-        matchLabels: {storage.sys/cluster: production}
+        matchLabels: {storage.sys/cluster: production, app.kubernetes.io/instance: production}
   backup:
     schedule: "0 3 * * *"
     archive: true
