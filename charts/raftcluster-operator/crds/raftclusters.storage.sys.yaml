@@ -400,6 +400,29 @@ spec:
                   type: string
                 description: Annotations for every object that the operator creates
                 type: object
+              auth:
+                description: "Enables authentication, with root's password from a Secret"
+                properties:
+                  rootPasswordSecret:
+                    description: The Secret with the password of the user root
+                    properties:
+                      key:
+                        default: password
+                        description: Key of the password in the Secret
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      name:
+                        description: Name of a Secret in the same namespace
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                required:
+                - rootPasswordSecret
+                type: object
               backup:
                 description: Backup destination and schedule
                 properties:
@@ -490,6 +513,23 @@ spec:
                     type: string
                 required:
                 - destination
+                type: object
+              clientService:
+                description: Type and annotations of the Service NAME-client
+                properties:
+                  annotations:
+                    additionalProperties:
+                      type: string
+                    description: "Annotations for this Service only, such as the settings of a load balancer. They take precedence over spec.annotations"
+                    type: object
+                  type:
+                    default: ClusterIP
+                    description: "Type of the Service. NodePort and LoadBalancer admit clients from outside Kubernetes, so enable TLS and authentication first"
+                    enum:
+                    - ClusterIP
+                    - LoadBalancer
+                    - NodePort
+                    type: string
                 type: object
               electionTimeoutMs:
                 default: 300
@@ -731,6 +771,9 @@ spec:
                     - messageExpression: "'rateLimit ' + self + ' is not a number of changes per s, min or h, for example 1/min'"
                       rule: "self.matches('^[1-9][0-9]{0,3}/(s|min|h)$')"
                 type: object
+              replaceVolumes:
+                description: Permits a change of storageClassName and a smaller storageSize. The operator then replaces the members and their volumes one at a time. Off if unset
+                type: boolean
               replicaOf:
                 description: "Makes the cluster a read-only standby that copies another cluster, the primary. Remove the field to promote the standby"
                 properties:
