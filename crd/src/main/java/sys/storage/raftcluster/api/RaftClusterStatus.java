@@ -35,6 +35,14 @@ public record RaftClusterStatus(
         JointState jointState,
     @JsonPropertyDescription("Log index of the current configuration") long configurationIndex,
     @JsonPropertyDescription("When the last membership change started") String lastReconfigAt,
+    @JsonPropertyDescription("When the last membership change ended")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        String lastReconfigEndedAt,
+    @JsonPropertyDescription(
+            "MiB of memory that the data takes on each member, rounded up by a few percent. The"
+                + " operator refuses an update that leaves less")
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        long dataMiB,
     @JsonPropertyDescription("Number of healthy members that can fail without stopping writes")
         int failureTolerance,
     @JsonPropertyDescription(
@@ -86,6 +94,8 @@ public record RaftClusterStatus(
           JointState.NONE,
           0,
           "",
+          "",
+          0,
           0,
           "",
           List.of(),
@@ -102,6 +112,7 @@ public record RaftClusterStatus(
     currentReconfigStep = currentReconfigStep == null ? ReconfigStep.NONE : currentReconfigStep;
     jointState = jointState == null ? JointState.NONE : jointState;
     lastReconfigAt = lastReconfigAt == null ? "" : lastReconfigAt;
+    lastReconfigEndedAt = lastReconfigEndedAt == null ? "" : lastReconfigEndedAt;
     storageSize = storageSize == null ? "" : storageSize;
     members = members == null ? List.of() : List.copyOf(members);
     violations = violations == null ? List.of() : List.copyOf(violations);
@@ -125,6 +136,8 @@ public record RaftClusterStatus(
         jointState,
         configurationIndex,
         lastReconfigAt,
+        lastReconfigEndedAt,
+        dataMiB,
         failureTolerance,
         storageSize,
         others,
@@ -149,6 +162,8 @@ public record RaftClusterStatus(
         jointState,
         configurationIndex,
         lastReconfigAt,
+        lastReconfigEndedAt,
+        dataMiB,
         failureTolerance,
         storageSize,
         members,

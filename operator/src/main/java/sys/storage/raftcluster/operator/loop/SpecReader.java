@@ -46,7 +46,7 @@ final class SpecReader {
         spec.replicas(),
         spec.safetyMode(),
         spec.reconfig().maxParallel(),
-        spread.compareTo(cooldown) > 0 ? spread : cooldown,
+        spread,
         Quantity.parse(spec.storageSize()).getNumericalAmount().longValue(),
         spec.paused(),
         spec.retainStorage(),
@@ -56,6 +56,7 @@ final class SpecReader {
         spec.replicaOf().asked(),
         Optional.of(spec.healing())
             .filter(HealingSpec::asked)
-            .map(healing -> Duration.ofSeconds(healing.afterSeconds())));
+            .map(healing -> Duration.ofSeconds(healing.afterSeconds())),
+        cooldown);
   }
 }

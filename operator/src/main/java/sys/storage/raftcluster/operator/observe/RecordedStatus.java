@@ -20,6 +20,8 @@ import sys.storage.raftcluster.api.ReconfigStep;
  *     attempt
  * @param members the names of the members as the last known leader reported them. While no member
  *     answers, these names tell the operator which claims need a pod
+ * @param lastEnd when the last membership change ended
+ * @param dataMiB the size of the data as last seen; 0 if unknown
  */
 public record RecordedStatus(
     Optional<UUID> clusterId,
@@ -27,7 +29,9 @@ public record RecordedStatus(
     Optional<Instant> lastStart,
     ReconfigStep shownStep,
     boolean growthRefused,
-    Set<String> members) {
+    Set<String> members,
+    Optional<Instant> lastEnd,
+    long dataMiB) {
 
   public RecordedStatus {
     members = Set.copyOf(members);

@@ -32,10 +32,12 @@ public final class StatusReader {
     return new RecordedStatus(
         clusterId(status),
         status.configurationIndex() > 0,
-        lastStart(status),
+        time("lastReconfigAt", status.lastReconfigAt()),
         status.currentReconfigStep(),
         growthRefused(status),
-        members(status));
+        members(status),
+        time("lastReconfigEndedAt", status.lastReconfigEndedAt()),
+        status.dataMiB());
   }
 
   /** Returns the start time of the change that the status shows as in progress. */
@@ -81,15 +83,9 @@ public final class StatusReader {
     }
   }
 
-  private static Optional<Instant> lastStart(RaftClusterStatus status) {
-    return status.lastReconfigAt().isEmpty()
-        ? Optional.empty()
-        : time("lastReconfigAt", status.lastReconfigAt());
-  }
-
   private static Optional<Instant> time(String name, String value) {
     try {
-      return Optional.of(Instant.parse(value));
+      return value.isEmpty() ? Optional.empty() : Optional.of(Instant.parse(value));
     } catch (DateTimeException e) {
       LOG.warn("{} '{}' in the status is not a time and is ignored", name, value);
       return Optional.empty();

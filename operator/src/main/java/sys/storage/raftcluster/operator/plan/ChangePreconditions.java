@@ -1,12 +1,16 @@
 package sys.storage.raftcluster.operator.plan;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raftcluster.operator.observe.RecordedStatus;
 
 /**
  * The preconditions for changing the voters. Each method returns an {@link Action.Hold} or the
@@ -87,21 +91,29 @@ final class ChangePreconditions {
     if (situation.changeUnderWay()) {
       return Optional.empty();
     }
-    Optional<Instant> next =
-        situation
-            .seen()
-            .recorded()
-            .lastStart()
-            // A start time in the future came from a wrong clock, and must not block changes.
-            .filter(last -> !last.isAfter(situation.now()))
-            .map(last -> last.plus(situation.desired().startInterval()));
-    return next.filter(time -> time.isAfter(situation.now()))
+    RecordedStatus recorded = situation.seen().recorded();
+    Duration interval = situation.desired().startInterval();
+    Duration cooldown = situation.desired().cooldown();
+    return Stream.of(
+            after(situation, recorded.lastStart(), interval),
+            after(situation, recorded.lastEnd(), cooldown),
+            // Earlier releases recorded only the start.
+            after(situation, recorded.lastStart(), cooldown))
+        .flatMap(Optional::stream)
+        .max(Comparator.naturalOrder())
+        .filter(time -> time.isAfter(situation.now()))
         .map(
             time ->
                 Action.Hold.atRest(
                     HoldReason.RATE_LIMITED,
-                    "the next membership change starts at %s: spec.reconfig allows one every %d s"
-                        .formatted(
-                            time, Math.max(1, situation.desired().startInterval().toSeconds()))));
+                    ("the next membership change starts at %s: spec.reconfig allows one every %d s,"
+                            + " and none within %d s after the last has ended")
+                        .formatted(time, Math.max(1, interval.toSeconds()), cooldown.toSeconds())));
+  }
+
+  /** A recorded time in the future came from a wrong clock, and must not block changes. */
+  private static Optional<Instant> after(
+      Situation situation, Optional<Instant> recorded, Duration delay) {
+    return recorded.filter(time -> !time.isAfter(situation.now())).map(time -> time.plus(delay));
   }
 }

@@ -18,6 +18,7 @@ import sys.storage.raftcluster.operator.workload.Names;
  * @param readReplicas desired members that never vote
  * @param standby whether the cluster is to copy a primary
  * @param healAfter how long a Kubernetes node may be unavailable; empty if healing is off
+ * @param cooldown minimum time from the end of a membership change to the start of the next
  */
 public record DesiredState(
     Names names,
@@ -32,7 +33,8 @@ public record DesiredState(
     AnnotationRequests requests,
     int readReplicas,
     boolean standby,
-    Optional<Duration> healAfter) {
+    Optional<Duration> healAfter,
+    Duration cooldown) {
 
   /** The desired state of a cluster that is not a standby and has no read replicas or healing. */
   public DesiredState(
@@ -59,6 +61,7 @@ public record DesiredState(
         requests,
         0,
         false,
-        Optional.empty());
+        Optional.empty(),
+        Duration.ZERO);
   }
 }

@@ -17,6 +17,7 @@ import sys.storage.raftcluster.api.MemberStatus;
 import sys.storage.raftcluster.api.Phase;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.ReconfigStep;
+import sys.storage.raftcluster.operator.observe.DataSize;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.RecordedStatus;
 import sys.storage.raftcluster.operator.plan.Action;
@@ -62,6 +63,8 @@ public final class StatusReport {
         jointState(situation, step, before),
         leader.map(node -> node.configuration().index()).orElse(before.configurationIndex()),
         lastStart(it),
+        lastEnd(it),
+        DataSize.mebibytes(it.seen()),
         situation.map(s -> QuorumArithmetic.tolerance(s.configuration(), s.live())).orElse(0),
         MinimumVolumeSize.size(it),
         situation.map(s -> members(it, s)).orElse(before.members()),
@@ -108,6 +111,20 @@ public final class StatusReport {
         .flatMap(RecordedStatus::lastStart)
         .map(Instant::toString)
         .orElse("");
+  }
+
+  /**
+   * Returns when the last change ended. The write that clears the step also records this time, so
+   * no crash can lose it. A new cluster's growth has no recorded start, and does not count.
+   */
+  private static String lastEnd(ReportInputs it) {
+    boolean ends =
+        it.before().currentReconfigStep() != ReconfigStep.NONE
+            && it.step() == ReconfigStep.NONE
+            && it.seen().recorded().lastStart().isPresent();
+    return ends
+        ? it.now().truncatedTo(ChronoUnit.MILLIS).toString()
+        : it.before().lastReconfigEndedAt();
   }
 
   /** The selector by which an autoscaler finds the pods that it scales. */

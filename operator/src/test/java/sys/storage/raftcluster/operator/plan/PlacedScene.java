@@ -164,7 +164,8 @@ final class PlacedScene {
         requests,
         0,
         false,
-        healAfter);
+        healAfter,
+        it.cooldown());
   }
 
   private Observation observation() {

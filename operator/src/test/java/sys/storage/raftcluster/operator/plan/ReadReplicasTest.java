@@ -91,7 +91,8 @@ class ReadReplicasTest {
             asked.requests(),
             wanted,
             false,
-            Optional.empty()),
+            Optional.empty(),
+        asked.cooldown()),
         new Observation(
             seen.recorded(),
             seen.workload(),

@@ -111,7 +111,8 @@ final class StandbyScene {
         it.requests(),
         0,
         asked,
-        Optional.empty());
+        Optional.empty(),
+        it.cooldown());
   }
 
   Observation observation() {

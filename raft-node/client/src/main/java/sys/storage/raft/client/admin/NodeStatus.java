@@ -42,6 +42,8 @@ import sys.storage.raft.client.Member;
  *     absent otherwise
  * @param transfers the snapshots that this leader is sending; absent if there are none. They are
  *     not part of {@code peers}, where earlier releases refuse unknown fields
+ * @param stateBytes the memory that the data takes; absent if the member has not loaded any, or its
+ *     release is 0.3.0 or earlier
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -76,7 +78,8 @@ public record NodeStatus(
     Optional<String> portProblem,
     Optional<String> fileProblem,
     Optional<String> limitProblem,
-    Optional<List<TransferStatus>> transfers) {
+    Optional<List<TransferStatus>> transfers,
+    Optional<Long> stateBytes) {
 
   /** Creates the status of a member that fits the limits of its cgroup. */
   public NodeStatus(
@@ -134,6 +137,7 @@ public record NodeStatus(
         portProblem,
         fileProblem,
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -167,7 +171,8 @@ public record NodeStatus(
         portProblem,
         fileProblem,
         problem,
-        transfers);
+        transfers,
+        stateBytes);
   }
 
   /**
@@ -260,7 +265,8 @@ public record NodeStatus(
         portProblem,
         fileProblem,
         limitProblem,
-        transfers);
+        transfers,
+        stateBytes);
   }
 
   /**
@@ -350,7 +356,8 @@ public record NodeStatus(
         portProblem,
         fileProblem,
         limitProblem,
-        transfers);
+        transfers,
+        stateBytes);
   }
 
   /**
@@ -438,7 +445,8 @@ public record NodeStatus(
         portProblem,
         fileProblem,
         limitProblem,
-        transfers);
+        transfers,
+        stateBytes);
   }
 
   /**
@@ -574,7 +582,42 @@ public record NodeStatus(
         portProblem,
         fileProblem,
         limitProblem,
-        sent.isEmpty() ? Optional.empty() : Optional.of(List.copyOf(sent)));
+        sent.isEmpty() ? Optional.empty() : Optional.of(List.copyOf(sent)),
+        stateBytes);
+  }
+
+  /** Returns this status with the memory that the data takes. */
+  public NodeStatus withStateBytes(long bytes) {
+    return new NodeStatus(
+        member,
+        state,
+        clusterId,
+        role,
+        term,
+        leader,
+        configuration,
+        operatorEpoch,
+        commitIndex,
+        appliedIndex,
+        durableIndex,
+        lastIndex,
+        lastTerm,
+        snapshotIndex,
+        revision,
+        peers,
+        mode,
+        violations,
+        featureLevel,
+        full,
+        tls,
+        copy,
+        standby,
+        archive,
+        portProblem,
+        fileProblem,
+        limitProblem,
+        transfers,
+        Optional.of(bytes));
   }
 
   /** Returns the snapshot that this leader is sending to a member, if any. */

@@ -170,6 +170,7 @@ public final class MemberStatusBuilder {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty())
+            .withStateBytes(member.state().memoryBytes())
             .withTransfers(core.peers().stream().flatMap(it -> transfer(it).stream()).toList())
             .with(standby.get());
     return withProblems(archive.get().map(status::with).orElse(status));
