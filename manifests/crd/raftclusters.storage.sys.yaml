@@ -1155,6 +1155,9 @@ spec:
                 - UnsafeConfiguration
                 - UnsafePeers
                 type: string
+              dataMiB:
+                description: "MiB of memory that the data takes on each member, rounded up by a few percent. The operator refuses an update that leaves less"
+                type: integer
               failureTolerance:
                 description: Number of healthy members that can fail without stopping writes
                 type: integer
@@ -1168,6 +1171,9 @@ spec:
                 type: string
               lastReconfigAt:
                 description: When the last membership change started
+                type: string
+              lastReconfigEndedAt:
+                description: When the last membership change ended
                 type: string
               leader:
                 description: Name of the current leader
