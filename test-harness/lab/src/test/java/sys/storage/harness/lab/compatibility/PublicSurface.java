@@ -166,10 +166,13 @@ final class PublicSurface {
   }
 
   static Stream<String> chartValues(Path root) throws IOException {
-    return fields(
-        "values",
-        new ObjectMapper()
-            .readTree(root.resolve("charts/raftcluster-operator/values.schema.json").toFile()));
+    return Stream.concat(
+        fields("values", valuesSchema(root.resolve("charts/raftcluster-operator"))),
+        fields("cluster-values", valuesSchema(root.resolve("charts/raftcluster"))));
+  }
+
+  private static JsonNode valuesSchema(Path chart) throws IOException {
+    return new ObjectMapper().readTree(chart.resolve("values.schema.json").toFile());
   }
 
   private static Stream<String> fields(String path, JsonNode schema) {

@@ -1,0 +1,81 @@
+{{- define "raftcluster.name" -}}
+{{ .Values.name | default .Release.Name }}
+{{- end }}
+
+{{/* The name of the chart's own backup claim, or nothing if the cluster needs none. */}}
+{{- define "raftcluster.backupClaim" -}}
+{{- if and .Values.spec.backup (not (.Values.spec.backup).destination) -}}
+{{ include "raftcluster.name" . }}-backups
+{{- end }}
+{{- end }}
+
+{{- define "raftcluster.scheme" -}}
+{{ if .Values.spec.tls }}https{{ else }}http{{ end }}
+{{- end }}
+
+{{- define "raftcluster.spread" -}}
+- topologyKey: kubernetes.io/hostname
+  maxSkew: 1
+  minDomains: 3
+  whenUnsatisfiable: DoNotSchedule
+  nodeTaintsPolicy: Honor
+  labelSelector: &voters
+    matchLabels:
+      storage.sys/cluster: {{ include "raftcluster.name" . | quote }}
+      app.kubernetes.io/instance: {{ include "raftcluster.name" . | quote }}
+- topologyKey: topology.kubernetes.io/zone
+  maxSkew: 1
+  whenUnsatisfiable: ScheduleAnyway
+  nodeTaintsPolicy: Honor
+  labelSelector: *voters
+{{- end }}
+
+{{- define "raftcluster.affinity" -}}
+affinity:
+  nodeAffinity:
+    requiredDuringSchedulingIgnoredDuringExecution:
+      nodeSelectorTerms:
+        - matchExpressions:
+            - {key: kubernetes.io/arch, operator: In, values: [{{ .Values.image.architecture }}]}
+{{- end }}
+
+{{/* The user's spec, with the defaults that depend on the name or on other values. */}}
+{{- define "raftcluster.spec" -}}
+{{- $spec := deepCopy .Values.spec }}
+{{- $scheme := include "raftcluster.scheme" . }}
+
+{{- if not $spec.image }}
+  {{- $_ := set $spec "image" (printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion)) }}
+{{- end }}
+
+{{- if .Values.image.architecture }}
+  {{- $_ := merge $spec (include "raftcluster.affinity" . | fromYaml) }}
+{{- end }}
+
+{{- with (($spec.resources).limits).memory }}
+  {{- $_ := merge $spec.resources (dict "requests" (dict "memory" .)) }}
+{{- end }}
+
+{{- if ($spec.tls).secretName }}
+  {{- $_ := unset $spec.tls "selfSigned" }}
+{{- end }}
+
+{{- if hasKey ($spec.podAnnotations | default dict) "prometheus.io/scrape" }}
+  {{- $_ := merge $spec.podAnnotations (dict "prometheus.io/scheme" $scheme) }}
+{{- end }}
+
+{{- with include "raftcluster.backupClaim" . }}
+  {{- $_ := set $spec.backup "destination" (dict "persistentVolumeClaim" (dict "claimName" .)) }}
+{{- end }}
+
+{{- if and .Values.spread (not (hasKey $spec "topologySpreadConstraints")) }}
+  {{- $_ := set $spec "topologySpreadConstraints" (include "raftcluster.spread" . | fromYamlArray) }}
+{{- end }}
+
+{{- /* Helm keeps a null that removes no default. */}}
+{{- range $field, $value := $spec }}
+  {{- if kindIs "invalid" $value }}{{ $_ := unset $spec $field }}{{ end }}
+{{- end }}
+
+{{- toYaml $spec }}
+{{- end }}
