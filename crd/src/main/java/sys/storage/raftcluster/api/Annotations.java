@@ -5,15 +5,14 @@ public final class Annotations {
 
   /**
    * The member whose disk is to be given up and replaced by an empty one: {@code demo-2}. The
-   * operator adds which disk it means, {@code demo-2/<incarnation>/<UID of the claim>}, and removes
-   * the annotation when that disk is a member no more. An order that a file declares stays where it
-   * is: {@link #REPLACEMENT} says that it is carried out.
+   * operator removes the annotation when that disk is a member no more. An order that a file
+   * declares stays where it is, and is carried out once.
    */
   public static final String REPLACE_MEMBER = RaftCluster.GROUP + "/replace-member";
 
   /**
-   * The operator's note on a {@link #REPLACE_MEMBER} that a file declares: which disk it means, and
-   * then, when that is replaced, the order itself. It goes with the order.
+   * Written by the operator: the disk that is being replaced, {@code demo-2/<incarnation>/<UID of
+   * the claim>}, and the {@link #REPLACE_MEMBER} that is done but that a file still declares.
    */
   public static final String REPLACEMENT = RaftCluster.GROUP + "/replacement";
 
@@ -25,10 +24,13 @@ public final class Annotations {
 
   /**
    * The member that is to go on alone, as the only voter of a new Raft cluster, when a majority is
-   * lost for good: {@code demo-1/<status.clusterId>}. The operator adds what exactly it means, and
-   * removes the annotation when the new cluster has all its voters.
+   * lost for good: {@code demo-1/<status.clusterId>}. The operator removes the annotation when
+   * the new cluster has all its voters, unless a file declares it.
    */
   public static final String FORCE_NEW_CLUSTER = RaftCluster.GROUP + "/force-new-cluster";
+
+  /** Written by the operator: like {@link #REPLACEMENT}, for {@link #FORCE_NEW_CLUSTER}. */
+  public static final String RECOVERY = RaftCluster.GROUP + "/recovery";
 
   /**
    * Written by the operator: the UIDs of the claims and read replica pods that may hold data of a

@@ -92,8 +92,7 @@ public final class ActionExecutor {
           write(() -> kubernetes.forceDeletePod(cluster, pod, uid));
       case Action.DeletePod(String pod, String uid, var keptClaim, String _) ->
           write(() -> kubernetes.deletePod(cluster, pod, uid, keptClaim));
-      case Action.Annotate(String annotation, var value, var _, String _) ->
-          write(() -> kubernetes.annotate(cluster, annotation, value));
+      case Action.Annotate it -> write(() -> kubernetes.annotate(cluster, it.changes()));
       case Action.GrowClaim(String claim, String version, long bytes) ->
           write(
               () -> kubernetes.growClaim(cluster, claim, version, bytes),

@@ -254,9 +254,10 @@ public final class ApiServerWrites implements KubernetesWrites {
   }
 
   @Override
-  public void annotate(RaftCluster read, String annotation, Optional<String> value) {
+  public void annotate(RaftCluster read, Map<String, Optional<String>> changes) {
     var annotations = new HashMap<String, @Nullable String>();
-    annotations.put(annotation, value.orElse(null)); // In a merge patch, null removes.
+    // In a merge patch, null removes.
+    changes.forEach((name, value) -> annotations.put(name, value.orElse(null)));
     var metadata =
         Map.of(
             "resourceVersion", read.getMetadata().getResourceVersion(), "annotations", annotations);

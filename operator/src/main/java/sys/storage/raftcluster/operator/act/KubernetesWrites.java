@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.act;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.core.configuration.MemberId;
@@ -84,11 +85,11 @@ public interface KubernetesWrites {
   }
 
   /**
-   * Sets an annotation of the resource, if it is still the one that was read.
+   * Sets annotations of the resource, if it is still the one that was read.
    *
-   * @param value empty: the annotation is removed
+   * @param changes the new values; an empty one removes its annotation
    */
-  void annotate(RaftCluster read, String annotation, Optional<String> value);
+  void annotate(RaftCluster read, Map<String, Optional<String>> changes);
 
   /**
    * Sets the claim's requested size, if the claim is unchanged since it was read.

@@ -3,6 +3,7 @@ package sys.storage.raftcluster.operator.loop;
 import io.fabric8.kubernetes.api.model.FieldsV1;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.Map;
 
 /**
@@ -21,10 +22,17 @@ final class DeclaredAnnotations {
    */
   private static final String HELM_RELEASE = "meta.helm.sh/release-name";
 
+  private static final KubernetesSerialization JSON = new KubernetesSerialization();
+
   private DeclaredAnnotations() {}
 
   static boolean isDeclared(ObjectMeta metadata, String annotation) {
-    return metadata.getAnnotations().getOrDefault(LAST_APPLIED, "").contains('"' + annotation + '"')
+    // The value counts too, because a person may have overwritten the applied one.
+    String applied =
+        "\"%s\":%s"
+            .formatted(
+                annotation, JSON.asJson(metadata.getAnnotations().getOrDefault(annotation, "")));
+    return metadata.getAnnotations().getOrDefault(LAST_APPLIED, "").contains(applied)
         || metadata.getManagedFields().stream()
             .filter(entry -> isApplied(entry) && owns(entry, annotation))
             .findFirst()

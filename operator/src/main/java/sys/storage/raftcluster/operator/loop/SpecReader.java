@@ -9,6 +9,7 @@ import sys.storage.raftcluster.api.HealingSpec;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterSpec;
 import sys.storage.raftcluster.operator.plan.AnnotationRequests;
+import sys.storage.raftcluster.operator.plan.Command;
 import sys.storage.raftcluster.operator.plan.DesiredState;
 import sys.storage.raftcluster.operator.plan.RateLimit;
 import sys.storage.raftcluster.operator.workload.Names;
@@ -18,14 +19,21 @@ final class SpecReader {
 
   private SpecReader() {}
 
+  private static Command command(
+      Command.Kind kind, RaftCluster cluster, Map<String, String> annotations) {
+    return new Command(
+        kind,
+        Optional.ofNullable(annotations.get(kind.request())),
+        DeclaredAnnotations.isDeclared(cluster.getMetadata(), kind.request()),
+        Optional.ofNullable(annotations.get(kind.note())));
+  }
+
   private static AnnotationRequests requests(RaftCluster cluster) {
     Map<String, String> annotations =
         Optional.ofNullable(cluster.getMetadata().getAnnotations()).orElse(Map.of());
     return new AnnotationRequests(
-        Optional.ofNullable(annotations.get(Annotations.REPLACE_MEMBER)),
-        Optional.ofNullable(annotations.get(Annotations.REPLACEMENT)),
-        DeclaredAnnotations.isDeclared(cluster.getMetadata(), Annotations.REPLACE_MEMBER),
-        Optional.ofNullable(annotations.get(Annotations.FORCE_NEW_CLUSTER)),
+        command(Command.Kind.REPLACE_MEMBER, cluster, annotations),
+        command(Command.Kind.FORCE_NEW_CLUSTER, cluster, annotations),
         Optional.ofNullable(annotations.get(Annotations.HEALING)),
         Optional.ofNullable(annotations.get(Annotations.FORMER_DISKS)),
         Optional.ofNullable(annotations.get(Annotations.SERVING_MEMBER)));

@@ -1,7 +1,10 @@
 package sys.storage.raftcluster.operator.plan;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.UUID;
 import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.core.configuration.MemberId;
@@ -111,9 +114,23 @@ public sealed interface Action {
    * @param value empty to remove the annotation
    * @param reason the reason of the Kubernetes event that reports the change
    * @param text the purpose of the change, as a sentence
+   * @param removed other annotations, which the same write removes
    */
-  record Annotate(String annotation, Optional<String> value, Reason reason, String text)
-      implements Action {}
+  record Annotate(
+      String annotation, Optional<String> value, Reason reason, String text, List<String> removed)
+      implements Action {
+
+    public Annotate(String annotation, Optional<String> value, Reason reason, String text) {
+      this(annotation, value, reason, text, List.of());
+    }
+
+    /** The new value of each annotation; empty to remove it. */
+    public Map<String, Optional<String>> changes() {
+      var changes = new TreeMap<>(Map.of(annotation, value));
+      removed.forEach(name -> changes.put(name, Optional.empty()));
+      return changes;
+    }
+  }
 
   /**
    * @param version the claim is expanded only if it still has this resource version

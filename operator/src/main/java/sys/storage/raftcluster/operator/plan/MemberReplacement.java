@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raftcluster.api.Annotations;
 import sys.storage.raftcluster.api.SafetyMode;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
@@ -21,10 +20,9 @@ import sys.storage.raftcluster.operator.reason.ProgressReason;
  * the new, empty disk is therefore a new member, and {@link MembershipChange} swaps it for the old
  * one.
  *
- * <p>The request is an annotation, which is also the only record of progress. The operator first
- * adds the disk's incarnation and claim UID to the annotation, so that the request never affects a
- * later disk of the same name. The annotation is removed when no configuration contains the old
- * member. There is only one annotation, so only one replacement runs at a time.
+ * <p>The operator first notes the disk's incarnation and claim UID ({@link Command}), so that the
+ * request never affects a later disk of the same name. The replacement ends when no configuration
+ * contains the old member. The note names one disk, so only one replacement runs at a time.
  *
  * <p>A pod on a Kubernetes node that is not ready is force-deleted. If only the kubelet hangs, the
  * old process runs on, and votes until the joint change removes it. Should it win an election
@@ -32,43 +30,23 @@ import sys.storage.raftcluster.operator.reason.ProgressReason;
  */
 final class MemberReplacement {
 
-  /**
-   * The annotation that records which disk is being replaced.
-   *
-   * @param prefix the text that precedes the disk's identifiers in the annotation's value
-   * @param end the value once the disk is replaced; empty to remove the annotation
-   */
-  private record Note(String annotation, String prefix, Optional<String> end) {
-
-    /** Records the disk's identifiers in the replace-member annotation itself. */
-    static final Note REQUEST = new Note(Annotations.REPLACE_MEMBER, "", Optional.empty());
-  }
-
   private MemberReplacement() {}
 
   static Optional<Action> next(Situation situation) {
-    Optional<String> text = situation.desired().requests().replaceMember();
+    Command command = command(situation);
     if (situation.desired().safetyMode() != SafetyMode.SAFE) {
-      return text.map(
-          _ -> refused("replacing a member requires safetyMode: safe; remove the annotation"));
+      return command
+          .pending()
+          .map(_ -> refused("replacing a member requires safetyMode: safe; remove the annotation"));
     }
-    return text.isPresent()
-        ? ordered(situation, text.get()).or(() -> lostClaim(situation))
-        : withdrawn(situation).or(() -> lostClaim(situation));
+    return command
+        .forget()
+        .or(() -> command.current().flatMap(text -> ordered(situation, text)))
+        .or(() -> lostClaim(situation).map(voter -> bind(situation, voter)));
   }
 
-  private static Optional<Action> withdrawn(Situation situation) {
-    return situation
-        .desired()
-        .requests()
-        .replacement()
-        .map(
-            _ ->
-                new Action.Annotate(
-                    Annotations.REPLACEMENT,
-                    Optional.empty(),
-                    ProgressReason.ORDER_WITHDRAWN,
-                    "the applied manifest no longer requests a replacement"));
+  private static Command command(Situation situation) {
+    return situation.desired().requests().replaceMember();
   }
 
   private static Optional<Action> ordered(Situation situation, String text) {
@@ -80,52 +58,32 @@ final class MemberReplacement {
                   .formatted(text, situation.desired().names().pod(0))));
     }
     ReplacementRequest request = parsed.get();
-    return situation.desired().requests().declared()
-        ? declared(situation, text, request)
-        : carryOut(situation, request, Note.REQUEST);
-  }
-
-  /**
-   * Handles a request that comes from a manifest. The operator leaves the request's annotation
-   * unchanged, because the next apply would undo any edit. A second annotation records the
-   * progress.
-   */
-  private static Optional<Action> declared(
-      Situation situation, String text, ReplacementRequest request) {
-    String note = situation.desired().requests().replacement().orElse("");
-    if (note.equals(text)) {
-      return Optional.empty(); // The request was already carried out.
-    }
-    if (note.startsWith(text + " ")) {
-      return ReplacementRequest.parse(note.substring(text.length()))
-          .flatMap(lost -> carryOut(situation, lost, beside(text)));
-    }
-    ReplacementRequest bound =
-        ReplacementRequest.parse(note)
-            .filter(noted -> noted.member().equals(request.member()) && noted.disk().isPresent())
-            .orElse(request);
-    return carryOut(situation, bound, new Note(Annotations.REPLACEMENT, "", Optional.of(text)));
-  }
-
-  /**
-   * Returns where to record the replacement of a lost disk while the manifest still contains an
-   * earlier, completed request. The progress annotation keeps the text of that request as a prefix,
-   * because the request would otherwise look new and be carried out a second time.
-   */
-  private static Note beside(String request) {
-    return new Note(Annotations.REPLACEMENT, request + " ", Optional.of(request));
-  }
-
-  private static Optional<Action> carryOut(
-      Situation situation, ReplacementRequest request, Note note) {
     return request.disk().isPresent()
-        ? carryOut(situation, request.member(), request.disk().get(), note)
-        : Optional.of(bind(situation, request.member(), note));
+        ? carryOut(situation, request.member(), request.disk().get())
+            .map(step -> giveWay(situation, request.member(), step))
+        : Optional.of(bind(situation, request.member()));
   }
 
-  private static Action bind(Situation situation, String name, Note note) {
+  /**
+   * A replacement goes on without a request, which a sync may have removed. Only if it has to wait
+   * does it end, or yield to a more urgent one. That is how a user withdraws a request.
+   */
+  private static Action giveWay(Situation situation, String name, Action step) {
+    if (!(step instanceof Action.Hold) || command(situation).pending().isPresent()) {
+      return step;
+    }
+    if (Situation.named(onLostClaims(situation), name).isEmpty()) {
+      return command(situation).withdraw();
+    }
+    return lostClaim(situation)
+        .filter(voter -> !voter.name().equals(name))
+        .map(voter -> bind(situation, voter))
+        .orElse(step);
+  }
+
+  private static Action bind(Situation situation, String name) {
     return memberNamed(situation, name)
-        .map(member -> bind(situation, member, note))
+        .map(member -> bind(situation, member))
         .orElseGet(
             () ->
                 refused(
@@ -133,15 +91,14 @@ final class MemberReplacement {
                         .formatted(name, Situation.names(situation.configuration().members()))));
   }
 
-  private static Action bind(Situation situation, MemberId member, Note note) {
+  private static Action bind(Situation situation, MemberId member) {
     int ordinal = situation.desired().names().ordinal(member.name()).orElseThrow();
     Optional<String> claim =
         Optional.ofNullable(situation.seen().claims().get(ordinal))
             .filter(_ -> !hasLostItsDisk(situation, member))
             .map(ObservedClaim::uid);
-    return new Action.Annotate(
-        note.annotation(),
-        Optional.of(note.prefix() + ReplacementRequest.text(member, claim)),
+    return command(situation).begin(
+        ReplacementRequest.text(member, claim),
         ProgressReason.REPLACEMENT_BEGINS,
         "replace the disk of %s (incarnation %s) with an empty one"
             .formatted(member.name(), member.incarnation()));
@@ -160,13 +117,11 @@ final class MemberReplacement {
   }
 
   private static Optional<Action> carryOut(
-      Situation situation, String name, ReplacementRequest.Disk disk, Note note) {
+      Situation situation, String name, ReplacementRequest.Disk disk) {
     var member = new MemberId(name, disk.incarnation());
     if (!situation.configuration().contains(member)) {
       return Optional.of(
-          new Action.Annotate(
-              note.annotation(),
-              note.end(),
+          command(situation).finish(
               ProgressReason.MEMBER_REPLACED,
               "%s with incarnation %s is no longer a member".formatted(name, disk.incarnation())));
     }
@@ -309,20 +264,13 @@ final class MemberReplacement {
                             .formatted(member.name()))));
   }
 
-  private static Optional<Action> lostClaim(Situation situation) {
+  /** The voter with a lost claim that is to be replaced first. */
+  private static Optional<MemberId> lostClaim(Situation situation) {
     return onLostClaims(situation).stream()
         .min(
             // Replace an unhealthy member first, because it may never recover otherwise.
             Comparator.comparing((MemberId voter) -> situation.caughtUp().contains(voter))
-                .thenComparing(voter -> situation.leader().member().id().equals(voter)))
-        .map(
-            voter ->
-                bind(
-                    situation,
-                    voter,
-                    situation.desired().requests().declared()
-                        ? beside(situation.desired().requests().replaceMember().orElseThrow())
-                        : Note.REQUEST));
+                .thenComparing(voter -> situation.leader().member().id().equals(voter)));
   }
 
   /** Voters whose claim was deleted while their pod still uses it, or whose volume is gone. */

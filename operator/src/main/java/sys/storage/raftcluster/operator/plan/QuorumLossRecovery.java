@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.configuration.MemberId;
@@ -23,15 +24,15 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  * of a new cluster, which then grows again. Acknowledged writes that the survivor lacks are lost.
  * Recovery therefore runs only on a user's request, and never while a majority answers.
  *
- * <p>The request is an annotation, which is also the only record of progress. The steps are:
+ * <p>The request is a {@link Command}. The steps are:
  *
  * <ol>
- *   <li>Record in the annotation which disk the survivor has and which claims to delete later.
+ *   <li>Note which disk the survivor has and which claims to delete later.
  *   <li>Route clients only to the survivor ({@link FormerMembers}).
  *   <li>Tell the survivor to create the new cluster.
  *   <li>Write the new cluster id into the status.
  *   <li>Once the new cluster has a leader, delete those claims.
- *   <li>Once the new cluster has all its voters, remove the annotation.
+ *   <li>Once the new cluster has all its voters, finish the command.
  * </ol>
  *
  * <p>The new cluster id is derived from the request, so each step can be repeated.
@@ -48,14 +49,50 @@ public final class QuorumLossRecovery {
    * requested, or if the new cluster already exists and only has to elect its leader.
    */
   static Optional<Action> leaderless(DesiredState desired, Observation seen) {
-    return desired
-        .requests()
-        .forceNewCluster()
+    return next(desired, seen, request -> leaderless(desired, seen, request));
+  }
+
+  private static Command command(DesiredState desired) {
+    return desired.requests().forceNewCluster();
+  }
+
+  private static Optional<Action> next(
+      DesiredState desired, Observation seen, Function<RecoveryRequest, Optional<Action>> rule) {
+    Command command = command(desired);
+    if (command.current().isEmpty()) {
+      return command.forget().or(() -> expired(command, seen));
+    }
+    String text = command.current().orElseThrow();
+    return RecoveryRequest.parse(text)
+        .map(
+            request ->
+                rule.apply(request)
+                    .map(step -> isWithdrawn(desired, seen, request, step) ? command.withdraw() : step))
+        .orElseGet(() -> Optional.of(nonsense(text)));
+  }
+
+  /** Explains why a request that still names this cluster has no effect. */
+  private static Optional<Action> expired(Command command, Observation seen) {
+    return command
+        .request()
+        .flatMap(RecoveryRequest::parse)
+        .filter(request -> seen.recorded().clusterId().equals(Optional.of(request.clusterId())))
         .flatMap(
-            text ->
-                RecoveryRequest.parse(text)
-                    .map(request -> leaderless(desired, seen, request))
-                    .orElseGet(() -> Optional.of(nonsense(text))));
+            _ ->
+                refused(
+                    "the request has expired, because the cluster had a leader after it was made: remove the annotation from the manifest, and add it again only if the majority is lost for good"));
+  }
+
+  /**
+   * A recovery goes on without its request, which a sync may have removed. It ends only if it has
+   * to wait, and the survivor cannot be restarting as a new cluster.
+   */
+  private static boolean isWithdrawn(
+      DesiredState desired, Observation seen, RecoveryRequest request, Action step) {
+    boolean mayBeRestarting =
+        desired.requests().servingMember().equals(Optional.of(request.member()))
+            && node(desired, seen, request).isEmpty();
+    return step instanceof Action.Hold && command(desired).pending().isEmpty() && !mayBeRestarting;
   }
 
   private static Optional<Action> leaderless(
@@ -80,8 +117,7 @@ public final class QuorumLossRecovery {
 
   /**
    * Whether the request has already been carried out, although it looks new because it names no
-   * disk. This happens to a request in a manifest: each apply restores the annotation as the user
-   * wrote it.
+   * disk. Earlier releases kept no note of a request in a manifest.
    */
   private static boolean hasFounded(Observation seen, RecoveryRequest request, UUID clusterId) {
     return request.binding().isEmpty()
@@ -103,9 +139,8 @@ public final class QuorumLossRecovery {
               survivor.lastTerm(),
               survivor.lastIndex(),
               claimsOfOthers(desired, seen, request));
-      return new Action.Annotate(
-          Annotations.FORCE_NEW_CLUSTER,
-          Optional.of(request.boundTo(binding)),
+      return command(desired).begin(
+          request.boundTo(binding),
           ProgressReason.RECOVERY_BEGINS,
           "create a new cluster from %s; %s"
               .formatted(
@@ -304,6 +339,7 @@ public final class QuorumLossRecovery {
     AnnotationRequests requests = situation.desired().requests();
     return requests
         .forceNewCluster()
+        .current()
         .flatMap(RecoveryRequest::parse)
         .filter(request -> request.clusterId().equals(situation.clusterId()))
         .filter(request -> requests.servingMember().equals(Optional.of(request.member())))
@@ -314,28 +350,34 @@ public final class QuorumLossRecovery {
     Optional<NodeStatus> survivor = node(situation.desired(), situation.seen(), request);
     if (survivor.isEmpty()) {
       return refused(
-          "the old cluster has a leader again, but %1$s does not answer and may have created the new cluster: wait for %1$s, or remove the annotation to route clients to the old cluster"
-              .formatted(request.member()));
+          "the old cluster has a leader again, but %1$s does not answer and may have created the new cluster: wait for %1$s, or remove the annotations %2$s and %3$s to route clients to the old cluster"
+              .formatted(request.member(), Annotations.FORCE_NEW_CLUSTER, Annotations.RECOVERY));
     }
     return survivor
         .filter(node -> wentOn(node, request.clusterId()))
         .map(node -> new Action.RecordClusterId(node.clusterId()));
   }
 
-  /** Deletes the former cluster's claims, and removes the annotation once all voters are back. */
+  /** Deletes the former cluster's claims, and finishes the command once all voters are back. */
   static Optional<Action> led(Situation situation) {
-    return situation
-        .desired()
-        .requests()
-        .forceNewCluster()
-        .flatMap(
-            text ->
-                RecoveryRequest.parse(text)
-                    .map(request -> led(situation, request))
-                    .orElseGet(() -> Optional.of(nonsense(text))));
+    return next(situation.desired(), situation.seen(), request -> led(situation, request));
+  }
+
+  /** A request that stays in a manifest must not lie in wait for the next outage. */
+  private static boolean expires(Situation situation, RecoveryRequest request) {
+    return command(situation.desired()).declared()
+        && !newClusterId(request).equals(Optional.of(situation.clusterId()));
   }
 
   private static Optional<Action> led(Situation situation, RecoveryRequest request) {
+    if (expires(situation, request)) {
+      return Optional.of(
+          command(situation.desired())
+              .finish(
+                  ProgressReason.ORDER_WITHDRAWN,
+                  "the cluster has a leader, so %s expires: remove it from the manifest"
+                      .formatted(Annotations.FORCE_NEW_CLUSTER)));
+    }
     if (hasFounded(situation.seen(), request, situation.clusterId())) {
       return Optional.empty();
     }
@@ -364,9 +406,7 @@ public final class QuorumLossRecovery {
     return any || !hasAllVoters(situation)
         ? Optional.empty()
         : Optional.of(
-            new Action.Annotate(
-                Annotations.FORCE_NEW_CLUSTER,
-                Optional.empty(),
+            command(situation.desired()).finish(
                 ProgressReason.RECOVERED,
                 recovered(situation, request)));
   }
@@ -417,13 +457,14 @@ public final class QuorumLossRecovery {
 
   /**
    * Returns a warning that the recovery may have lost writes. The warning is present from the
-   * creation of the new cluster until the annotation is removed.
+   * creation of the new cluster until it has all its voters.
    */
   public static Optional<String> loss(Situation situation) {
     return situation
         .desired()
         .requests()
         .forceNewCluster()
+        .current()
         .flatMap(RecoveryRequest::parse)
         .filter(request -> newClusterId(request).equals(Optional.of(situation.clusterId())))
         .map(

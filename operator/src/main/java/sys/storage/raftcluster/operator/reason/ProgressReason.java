@@ -124,7 +124,7 @@ public enum ProgressReason implements Reason {
       "MemberReplaced", "The replaced member has left the configuration.", ReportedIn.EVENTS),
   ORDER_WITHDRAWN(
       "OrderWithdrawn",
-      "The manifest that declared a replacement no longer requests it.",
+      "A request for a replacement or recovery was removed, or has expired.",
       ReportedIn.EVENTS),
   HEALING_BEGINS(
       "HealingBegins",

@@ -34,7 +34,7 @@ public final class ActionDescriptions {
       case Action.ReleaseVolume _ -> ProgressReason.VOLUME_RELEASED;
       case Action.ForceDeletePod _ -> ProgressReason.POD_FORCE_DELETED;
       case Action.DeletePod _ -> ProgressReason.POD_RESTARTED;
-      case Action.Annotate(String _, var _, Reason reason, String _) -> reason;
+      case Action.Annotate it -> it.reason();
       case Action.GrowClaim _ -> ProgressReason.CLAIM_GROWN;
       case Action.OwnClaim _ -> ProgressReason.CLAIM_OWNED;
       case Action.LabelPod _ -> ProgressReason.POD_LABELLED;
@@ -80,7 +80,7 @@ public final class ActionDescriptions {
           "delete pod %s without waiting for its Kubernetes node: %s".formatted(pod, why);
       case Action.DeletePod(String pod, String _, var _, String why) ->
           "restart pod %s: %s".formatted(pod, why);
-      case Action.Annotate(String _, var _, var _, String text) -> text;
+      case Action.Annotate it -> it.text();
       case Action.GrowClaim(String claim, String _, long bytes) ->
           "grow claim %s to %d bytes".formatted(claim, bytes);
       case Action.OwnClaim(String claim, String _) ->

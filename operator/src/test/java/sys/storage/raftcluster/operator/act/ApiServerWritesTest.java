@@ -21,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -133,8 +134,8 @@ class ApiServerWritesTest {
 
   @Test
   void anAnnotationIsSetAndRemovedOnlyOnTheVersionThatWasRead() {
-    writes.annotate(cluster, "storage.sys/replace-member", Optional.of("demo-2"));
-    writes.annotate(cluster, "storage.sys/replace-member", Optional.empty());
+    writes.annotate(cluster, Map.of("storage.sys/replace-member", Optional.of("demo-2")));
+    writes.annotate(cluster, Map.of("storage.sys/replace-member", Optional.empty()));
     assertThat(patches).hasSize(2).allMatch(patch -> patch.contains("\"resourceVersion\":\"77\""));
     assertThat(patches.getFirst()).contains("{\"storage.sys/replace-member\":\"demo-2\"}");
     assertThat(patches.getLast()).contains("{\"storage.sys/replace-member\":null}");

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -57,11 +58,11 @@ public final class ModelWrites implements KubernetesWrites {
   }
 
   @Override
-  public void annotate(RaftCluster read, String annotation, Optional<String> value) {
-    world.rules.pausedIsLeftAlone("annotate " + annotation);
+  public void annotate(RaftCluster read, Map<String, Optional<String>> changes) {
+    world.rules.pausedIsLeftAlone("annotate " + changes.keySet());
     world.resource.requireCurrent(read);
     count++;
-    world.resource.annotate(annotation, value);
+    changes.forEach(world.resource::annotate);
   }
 
   @Override

@@ -1,6 +1,6 @@
 package sys.storage.raftcluster.operator.model;
 
-import static sys.storage.raftcluster.api.Annotations.REPLACE_MEMBER;
+import static sys.storage.raftcluster.api.Annotations.REPLACEMENT;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.HashSet;
@@ -49,7 +49,7 @@ final class SafetyRules {
   Optional<Acting> begin(long epoch, KubernetesObjects objects) {
     Optional<Acting> before = acting;
     var operator =
-        new Acting(epoch, world.spec(), world.annotation(REPLACE_MEMBER).orElse(""), truth());
+        new Acting(epoch, world.spec(), world.annotation(REPLACEMENT).orElse(""), truth());
     world.pods.values().stream().filter(pod -> !pod.up).forEach(operator.stopped::add);
     world.claims.forEach(
         (ordinal, claim) -> {
@@ -291,7 +291,7 @@ final class SafetyRules {
     String order = "%s/%s/%s".formatted(member.name(), member.incarnation(), claim.uid);
     var others = new TreeSet<>(seen().caughtUp());
     others.remove(member);
-    return acting.filter(operator -> operator.order.equals(order)).isPresent()
+    return acting.filter(operator -> operator.order.endsWith(order)).isPresent()
         && (!seen().isVoter(member) || seen().isQuorum(others));
   }
 

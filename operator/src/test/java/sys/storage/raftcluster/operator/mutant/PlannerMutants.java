@@ -23,6 +23,21 @@ final class PlannerMutants {
     return new Change("sys.storage.raftcluster.operator." + target, List.of(edits));
   }
 
+  /** The mutants that a repeated sync reveals. */
+  static List<Mutant> ofSyncs() {
+    return List.of(
+        mutant(
+            "a completed command is removed although a manifest declares it",
+            "The next sync brings it back, and another disk is deleted.",
+            killedBy("SyncsChangeNoOutcome"),
+            in("plan.Command", new Returns("mayReturn", false))),
+        mutant(
+            "a needless recovery in a manifest never expires",
+            "It splits the cluster at the next passing outage.",
+            killedBy("SyncsChangeNoOutcome"),
+            in("plan.QuorumLossRecovery", new Returns("expires", false))));
+  }
+
   /** The mutants that only a change of role can reveal. */
   static List<Mutant> ofStandbys() {
     return List.of(

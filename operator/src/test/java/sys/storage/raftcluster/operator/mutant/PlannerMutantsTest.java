@@ -39,6 +39,17 @@ class PlannerMutantsTest {
     kill(mutant, NodesSeed.class, new NodesSeed());
   }
 
+  static Stream<Mutant> syncMutants() {
+    return PlannerMutants.ofSyncs().stream();
+  }
+
+  @Tag("mutants")
+  @ParameterizedTest
+  @MethodSource("syncMutants")
+  void breaksTheSyncRuleThatItIsAbout(Mutant mutant) {
+    kill(mutant, SyncSeed.class, new SyncSeed());
+  }
+
   static Stream<Mutant> standbyMutants() {
     return PlannerMutants.ofStandbys().stream();
   }

@@ -86,7 +86,7 @@ class CopiesTest {
         .isInstanceOfSatisfying(
             Action.Annotate.class,
             annotate -> {
-              assertThat(annotate.annotation()).isEqualTo(Annotations.FORCE_NEW_CLUSTER);
+              assertThat(annotate.annotation()).isEqualTo(Annotations.RECOVERY);
               assertThat(annotate.value()).contains(BOUND);
             });
     assertThat(restored().forces(BOUND).formerDisks(0, 1, 2).servedBy(1).plan())

@@ -145,9 +145,7 @@ final class PlacedScene {
     var requests =
         new AnnotationRequests(
             it.requests().replaceMember(),
-            Optional.empty(),
-            false,
-            Optional.empty(),
+            it.requests().forceNewCluster(),
             recorded,
             Optional.empty(),
             Optional.empty());

@@ -56,7 +56,7 @@ class QuorumLossRecoveryTest {
         .isInstanceOfSatisfying(
             Action.Annotate.class,
             annotate -> {
-              assertThat(annotate.annotation()).isEqualTo(Annotations.FORCE_NEW_CLUSTER);
+              assertThat(annotate.annotation()).isEqualTo(Annotations.RECOVERY);
               assertThat(annotate.value()).isEqualTo(value);
             });
   }

@@ -24,10 +24,9 @@ class ReplacementTest {
 
   private static Optional<String> written(Scene scene) {
     assertThat(scene.plan()).isInstanceOf(Action.Annotate.class);
-    return scene.plan()
-                instanceof Action.Annotate(String annotation, Optional<String> value, var _, var _)
-            && annotation.equals(Annotations.REPLACE_MEMBER)
-        ? value
+    return scene.plan() instanceof Action.Annotate it
+            && it.annotation().equals(Annotations.REPLACEMENT)
+        ? it.value()
         : Optional.of("something else");
   }
 

@@ -17,7 +17,8 @@ abstract class Wishes {
   private boolean paused;
   private boolean retain;
   private boolean restores;
-  private AnnotationRequests requests = AnnotationRequests.NONE;
+  private Command replace = Command.none(Command.Kind.REPLACE_MEMBER);
+  private Command force = Command.none(Command.Kind.FORCE_NEW_CLUSTER);
   private Optional<String> formerDisks = Optional.empty();
   private Optional<String> servingMember = Optional.empty();
 
@@ -29,16 +30,12 @@ abstract class Wishes {
   }
 
   Scene replaces(String request) {
-    requests =
-        new AnnotationRequests(
-            Optional.of(request), Optional.empty(), false, requests.forceNewCluster());
+    replace = new Command(replace.kind(), Optional.of(request), false, Optional.empty());
     return itself();
   }
 
   Scene forces(String request) {
-    requests =
-        new AnnotationRequests(
-            requests.replaceMember(), Optional.empty(), false, Optional.of(request));
+    force = new Command(force.kind(), Optional.of(request), false, Optional.empty());
     return itself();
   }
 
@@ -86,12 +83,9 @@ abstract class Wishes {
 
   /** A manifest requests a replacement, and the operator has recorded this progress. */
   Scene declares(String request, String note) {
-    requests =
-        new AnnotationRequests(
-            Optional.of(request),
-            Optional.of(note).filter(text -> !text.isEmpty()),
-            true,
-            requests.forceNewCluster());
+    replace =
+        new Command(
+            replace.kind(), Optional.of(request), true, Optional.of(note).filter(it -> !it.isEmpty()));
     return itself();
   }
 
@@ -107,12 +101,7 @@ abstract class Wishes {
         retain,
         restores,
         new AnnotationRequests(
-            requests.replaceMember(),
-            requests.replacement(),
-            requests.declared(),
-            requests.forceNewCluster(),
-            requests.healing(),
-            formerDisks,
+            replace, force, Optional.empty(), formerDisks,
             servingMember));
   }
 }

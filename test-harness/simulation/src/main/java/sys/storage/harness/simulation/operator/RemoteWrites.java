@@ -1,6 +1,7 @@
 package sys.storage.harness.simulation.operator;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -132,8 +133,8 @@ final class RemoteWrites implements KubernetesWrites {
   }
 
   @Override
-  public void annotate(RaftCluster read, String annotation, Optional<String> value) {
-    write(() -> kubernetes.annotate(read, annotation, value));
+  public void annotate(RaftCluster read, Map<String, Optional<String>> changes) {
+    write(() -> kubernetes.annotate(read, changes));
   }
 
   @Override

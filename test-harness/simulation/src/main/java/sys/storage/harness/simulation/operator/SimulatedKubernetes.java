@@ -184,9 +184,9 @@ public final class SimulatedKubernetes {
     }
   }
 
-  void annotate(RaftCluster read, String annotation, Optional<String> value) {
+  void annotate(RaftCluster read, Map<String, Optional<String>> changes) {
     requireCurrent(read);
-    resource.annotate(annotation, value);
+    changes.forEach(resource::annotate);
     changed();
   }
 

@@ -1,0 +1,64 @@
+package sys.storage.raftcluster.operator.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import sys.storage.harness.model.Specs;
+import sys.storage.raftcluster.api.Annotations;
+import sys.storage.raftcluster.operator.model.Run;
+import sys.storage.raftcluster.operator.model.Syncs;
+import sys.storage.raftcluster.operator.model.World;
+
+/** Commands under a tool that applies a manifest again and again. */
+class SyncModelTest {
+
+  private static final int LIMIT = 80;
+
+  @Test
+  void aSyncChangesNoOutcome() {
+    LongStream.range(0, 21).forEach(Syncs::compare);
+  }
+
+  @Test
+  void aReplacementThatWaitsCanBeWithdrawn() {
+    Run run = new Run(new World(Specs.replicas(3))).untilSettled(LIMIT);
+    List<String> disks = run.world.disks();
+    run.world.crash(2);
+    run.world.annotate(Annotations.REPLACE_MEMBER, Optional.of("demo-1"));
+    passUntil(run, Annotations.REPLACEMENT, true);
+    run.world.annotate(Annotations.REPLACE_MEMBER, Optional.empty());
+    passUntil(run, Annotations.REPLACEMENT, false);
+    run.world.recoverAll();
+    assertThat(run.untilSettled(LIMIT).world.disks()).isEqualTo(disks);
+  }
+
+  @Test
+  void aRecoveryWithoutItsRequestWaitsForTheRestartingSurvivor() {
+    Run run = new Run(new World(Specs.replicas(3))).untilSettled(LIMIT);
+    String former = run.world.status().clusterId();
+    run.world.crash(0);
+    run.world.crash(2);
+    run.world.annotate(Annotations.FORCE_NEW_CLUSTER, Optional.of("demo-1/" + former));
+    for (int i = 0; i < LIMIT && !run.world.effects().contains("ForceNewCluster demo-1"); i++) {
+      run.pass();
+    }
+    run.world.crash(1);
+    run.world.annotate(Annotations.FORCE_NEW_CLUSTER, Optional.empty());
+    run.pass();
+    run.pass();
+    run.world.recoverAll();
+    run.untilSettled(LIMIT);
+    assertThat(run.world.status().clusterId()).isNotEqualTo(former);
+    assertThat(run.world.voters()).hasSize(3);
+  }
+
+  private static void passUntil(Run run, String annotation, boolean present) {
+    for (int i = 0; i < LIMIT && run.world.annotation(annotation).isPresent() != present; i++) {
+      run.pass();
+    }
+    assertThat(run.world.annotation(annotation).isPresent()).as(annotation).isEqualTo(present);
+  }
+}
