@@ -199,6 +199,18 @@ tests:
         eval_time: 36m
         exp_samples:
           - {labels: '{alertname="RaftVoterMissing"}', value: 1}
+  - name: healing replaces a lost volume, and nothing replaces the next
+    interval: 1m
+    input_series:
+      - {series: 'raftcluster_lost_volumes{namespace="n", raftcluster="demo"}', values: '1x4 0x4 1x10'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples: []
+      - expr: count by (alertname, severity) (ALERTS{alertstate="firing"})
+        eval_time: 16m
+        exp_samples:
+          - {labels: '{alertname="RaftVolumeLost", severity="critical"}', value: 1}
   - name: a majority shares a Kubernetes node, and then a zone
     interval: 1m
     input_series:

@@ -40,6 +40,15 @@ spec:
             summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} has lacked {{ $value }} of its voters for five minutes"
             runbook: docs/repair/alerts.md#raftvotermissing
             runbook_url: docs/repair/alerts.md#raftvotermissing
+        - alert: RaftVolumeLost
+          # Critical, because an upgrade of the node pool goes on to the next volume.
+          expr: max by (namespace, raftcluster) (raftcluster_lost_volumes) > 0
+          for: 5m
+          labels: {severity: critical}
+          annotations:
+            summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} has lost {{ $value }} of its volumes"
+            runbook: docs/repair/alerts.md#raftvolumelost
+            runbook_url: docs/repair/alerts.md#raftvolumelost
         - alert: RaftMajorityOnOneNode
           expr: max by (namespace, raftcluster) (raftcluster_majority_on_one_node) == 1
           for: 1h

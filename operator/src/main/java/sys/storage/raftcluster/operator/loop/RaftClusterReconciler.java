@@ -152,6 +152,7 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
     long start = System.nanoTime();
     try {
       KubernetesObjects objects = objects(cluster, context).fresh();
+      metrics.recordVolumes(cluster, objects.claims().values(), objects.topology());
       PassResult passed = reconciliation.pass(cluster, objects);
       remember(cluster, objects, passed);
       metrics.record(passed, System.nanoTime() - start);

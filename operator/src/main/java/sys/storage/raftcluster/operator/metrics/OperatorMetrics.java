@@ -5,10 +5,15 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import sys.storage.raftcluster.api.MemberRole;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterStatus;
+import sys.storage.raftcluster.operator.observe.ObservedClaim;
+import sys.storage.raftcluster.operator.observe.ObservedTopology;
+import sys.storage.raftcluster.operator.observe.ObservedVolume;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.reason.HealthReason;
@@ -55,6 +60,31 @@ public final class OperatorMetrics {
         cluster,
         Figure.MAJORITY_IN_ONE_ZONE,
         reason.equals(HealthReason.MAJORITY_IN_ONE_ZONE.text()));
+  }
+
+  /**
+   * Exports how many members have lost their volume. The status cannot tell, because it names only
+   * the worst problem. The claims that a scale-in has retained do not count.
+   */
+  public void recordVolumes(
+      RaftCluster cluster, Collection<ObservedClaim> claims, ObservedTopology topology) {
+    long listed =
+        Stream.ofNullable(cluster.getStatus())
+            .flatMap(status -> status.members().stream())
+            .filter(member -> member.role() != MemberRole.READ_REPLICA)
+            .count();
+    long members = Math.max(cluster.getSpec().replicas(), listed);
+    clusters.set(
+        cluster.getMetadata().getNamespace(),
+        cluster.getMetadata().getName(),
+        Figure.LOST_VOLUMES,
+        claims.stream()
+            .filter(claim -> claim.ordinal() < members)
+            .filter(
+                claim ->
+                    claim.lost()
+                        || topology.volumeOf(claim).filter(ObservedVolume::lacksHost).isPresent())
+            .count());
   }
 
   public void record(PassResult passed, long nanos) {

@@ -48,6 +48,13 @@ public final class TopologyCache {
   private record Used(Set<String> nodes, Map<String, PersistentVolume> volumes) {}
 
   private final Map<String, Used> used = new ConcurrentHashMap<>();
+
+  /**
+   * By the UIDs of cluster and claim. A deleted Node leaves no time behind, so a new operator counts
+   * from its own start, which can only keep a disk for longer.
+   */
+  private final Map<String, Map<String, Instant>> hostsMissed = new ConcurrentHashMap<>();
+
   private LookupResult<List<Node>> listed = new LookupResult.Value<>(List.of());
   private Instant listedAt = Instant.EPOCH;
   private Duration interval = Duration.ZERO;
@@ -90,14 +97,32 @@ public final class TopologyCache {
                       .collect(toMap(KubernetesNode::name, node -> node)),
                   podNodes,
                   unscheduled(pods),
-                  current.volumes().entrySet().stream()
-                      .collect(
-                          toMap(Map.Entry::getKey, it -> ObservedVolume.of(it.getValue(), all))));
+                  locate(uid, current.volumes(), all, now));
         };
     return topology.withStranded(pods, now);
   }
 
+  private Map<String, ObservedVolume> locate(
+      String cluster, Map<String, PersistentVolume> volumes, List<Node> nodes, Instant now) {
+    Map<String, Instant> before = hostsMissed.getOrDefault(cluster, Map.of());
+    var missed = new HashMap<String, Instant>();
+    var located = new HashMap<String, ObservedVolume>();
+    volumes.forEach(
+        (claim, object) -> {
+          ObservedVolume volume = ObservedVolume.of(object, nodes);
+          if (volume.lacksHost()) {
+            Instant since = before.getOrDefault(claim, now);
+            missed.put(claim, since);
+            volume = volume.missedSince(since);
+          }
+          located.put(claim, volume);
+        });
+    hostsMissed.put(cluster, missed);
+    return located;
+  }
+
   void forget(String cluster) {
+    hostsMissed.remove(cluster);
     used.remove(cluster);
   }
 

@@ -2,6 +2,7 @@ package sys.storage.raftcluster.operator.plan;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -17,6 +18,7 @@ import sys.storage.raftcluster.api.SafetyMode;
 import sys.storage.raftcluster.operator.observe.KubernetesNode;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
+import sys.storage.raftcluster.operator.observe.ObservedVolume;
 import sys.storage.raftcluster.operator.observe.Readiness;
 import sys.storage.raftcluster.operator.reason.ProgressReason;
 
@@ -49,6 +51,9 @@ public final class Healing {
   private static final Decision OFF =
       new Decision.Wait("spec.healing would let the operator do that");
 
+  /** How long the kubelet of a deleted Node may take to register again, with its disks. */
+  private static final Duration REGISTRATION = Duration.ofMinutes(3);
+
   private Healing() {}
 
   /** The next step in the replacement of a stranded member. */
@@ -77,8 +82,29 @@ public final class Healing {
         return new Decision.Wait("healing waits for a spare Kubernetes node");
       }
     }
+    Optional<Instant> awaited = hostAwaitedUntil(situation, member, delay.get());
+    if (awaited.isPresent()) {
+      return new Decision.Wait(
+          "healing waits until %s for that node to register again, or for a spare one"
+              .formatted(awaited.get()));
+    }
     var attempt = new HealingAttempt(member.name() + "@" + member.place(), 1, member.claim().uid());
     return replace(situation, member.claim(), attempt, member.cause());
+  }
+
+  /**
+   * Without a spare node, haste gains nothing. The wait has an end nevertheless, because an
+   * autoscaler adds no node for a pod that is tied to a deleted one.
+   */
+  private static Optional<Instant> hostAwaitedUntil(
+      Situation situation, StrandedMember member, Duration delay) {
+    return Optional.of(member.claim())
+        .filter(claim -> !claim.terminating() && !claim.lost())
+        .flatMap(situation.seen().topology()::volumeOf)
+        .flatMap(ObservedVolume::hostMissingSince)
+        .map(since -> since.plus(Collections.min(List.of(delay, REGISTRATION))))
+        .map(end -> end.truncatedTo(ChronoUnit.SECONDS))
+        .filter(end -> situation.now().isBefore(end) && !hasSpareNode(situation, member.name()));
   }
 
   /** Decides on a Kubernetes node or zone that holds too many voters. */
@@ -185,8 +211,11 @@ public final class Healing {
     if (spread.crowding() == 0) {
       return Optional.empty();
     }
+    // The image may not run on another platform, and a healthy disk is too much to pay for a try.
+    List<String> proven = spread.nodes().values().stream().map(KubernetesNode::platform).toList();
     List<KubernetesNode> targets =
         openNodes(situation)
+            .filter(node -> proven.contains(node.platform()))
             .filter(node -> !node.since().plus(delay).isAfter(situation.now()))
             .toList();
     ToIntFunction<String> afterMove =

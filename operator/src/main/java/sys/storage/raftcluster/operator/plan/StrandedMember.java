@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedTopology;
+import sys.storage.raftcluster.operator.observe.ObservedVolume;
 
 /**
  * A present or future member that cannot run where its pod or volume is.
@@ -54,7 +55,7 @@ public record StrandedMember(
       ObservedTopology topology, String name, ObservedClaim claim) {
     return topology
         .volumeOf(claim)
-        .filter(volume -> volume.local() && volume.nodes().isEmpty())
+        .filter(ObservedVolume::lacksHost)
         .map(
             volume ->
                 new StrandedMember(

@@ -9,6 +9,12 @@ public enum HealthReason implements Reason {
       "`False`: no member has a problem. [`FaultTolerant`](#faulttolerant) judges their"
           + " placement.",
       ReportedIn.DEGRADED),
+  LOCAL_VOLUMES_WITHOUT_HEALING(
+      "LocalVolumesWithoutHealing",
+      "`False`, as a warning: an [upgrade of the node"
+          + " pool](../repair/lost-member.md#node-pools-with-local-volumes) can delete all volumes,"
+          + " one after the other. Set `spec.healing`.",
+      ReportedIn.DEGRADED),
   RESTORATION_FAILS(
       "RestorationFails",
       "The backup in `spec.restoreFrom` could not be loaded into the first member. The"

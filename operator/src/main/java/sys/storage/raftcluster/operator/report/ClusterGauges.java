@@ -26,6 +26,9 @@ public interface ClusterGauges {
         "raftcluster_backup_verified", "1 if the latest drill restored a backup, 0 if it did not"),
     LOG_ARCHIVED(
         "raftcluster_log_archived", "1 if the archive of the log is current, 0 if it is not"),
+    LOST_VOLUMES(
+        "raftcluster_lost_volumes",
+        "Number of members whose volume was deleted, or was local to a deleted Kubernetes node"),
     MAJORITY_ON_ONE_NODE(
         "raftcluster_majority_on_one_node",
         "1 if the loss of one Kubernetes node would end the quorum because voters share it, else 0"),

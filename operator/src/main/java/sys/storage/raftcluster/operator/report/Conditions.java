@@ -201,6 +201,7 @@ final class Conditions {
       case PENDING, READY, RECONFIGURING, HIBERNATED ->
           HealthDiagnosis.tolerated(it)
               .map(text -> new Verdict(false, HealthReason.TOLERATED, text))
+              .or(() -> FaultTolerance.localVolumes(it))
               .orElseGet(() -> new Verdict(false, HealthReason.AS_EXPECTED, asExpected(it)));
     };
   }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.RaftClusterStatus;
+import sys.storage.raftcluster.operator.observe.ObservedVolume;
 import sys.storage.raftcluster.operator.plan.Healing;
 import sys.storage.raftcluster.operator.plan.QuorumArithmetic;
 import sys.storage.raftcluster.operator.plan.Situation;
@@ -50,6 +51,25 @@ public final class FaultTolerance {
   static boolean isCrowded(Condition condition) {
     return HealthReason.MAJORITY_ON_ONE_NODE.matches(condition)
         || HealthReason.MAJORITY_IN_ONE_ZONE.matches(condition);
+  }
+
+  /** The warning for {@code Degraded}. That condition stays false, because nothing has failed. */
+  static Optional<Verdict> localVolumes(ReportInputs it) {
+    int replicas = it.desired().replicas();
+    boolean local =
+        it.seen().claims().headMap(replicas).values().stream()
+            .flatMap(claim -> it.seen().topology().volumeOf(claim).stream())
+            .anyMatch(ObservedVolume::local);
+    if (!local || (it.desired().healAfter().isPresent() && replicas >= 3)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Verdict(
+            false,
+            HealthReason.LOCAL_VOLUMES_WITHOUT_HEALING,
+            "warning: the volumes are local, so an upgrade of the node pool can delete all data,"
+                + " because providers override the disruption budget: set spec.healing"
+                + (replicas < 3 ? ", which needs at least 3 replicas" : "")));
   }
 
   /** Warns when the voters become crowded. */

@@ -13,6 +13,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -69,7 +70,7 @@ class TopologyCacheTest {
             """
             apiVersion: v1
             kind: Node
-            metadata: {name: %s, labels: {kubernetes.io/hostname: %s, cores: "8"}}
+            metadata: {name: %s, labels: {kubernetes.io/hostname: %s, cores: "8", san.example/node: attached, kubernetes.io/os: linux, kubernetes.io/arch: arm64}}
             spec: {%s}
             """
                 .formatted(name, name, spec))
@@ -114,6 +115,60 @@ class TopologyCacheTest {
     volume("topology.kubernetes.io/zone", "z");
     assertThat(read(0).volumes())
         .containsEntry("claim", new ObservedVolume("volume", Set.of(), false, "z"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "topology.topolvm.io/node, true",
+    "openebs.io/nodename, true",
+    "openebs.io/nodeid, true",
+    "karpenter.sh/nodepool, false",
+    "san.example/node, false"
+  })
+  void aDriverMayNameTheHostByItsOwnLabel(String key, boolean local) {
+    node("a", "");
+    node("b", "");
+    volume(key, "gone");
+    assertThat(read(0).volumes().values())
+        .extracting(ObservedVolume::lacksHost)
+        .containsExactly(local);
+  }
+
+  @Test
+  void aHostIsMissedUntilItRegistersAgainEvenWithoutTheDriversLabel() {
+    volume("topology.topolvm.io/node", "a");
+    read(0);
+    assertThat(hostMissingSince(10)).contains(NOW);
+    node("a", "");
+    assertThat(hostMissingSince(20)).isEmpty();
+    client.nodes().withName("a").delete();
+    assertThat(hostMissingSince(30)).contains(NOW.plusSeconds(30));
+  }
+
+  private Optional<Instant> hostMissingSince(int second) {
+    return List.copyOf(read(second).volumes().values()).getFirst().hostMissingSince();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "karpenter.sh/disrupted, true",
+    "karpenter.sh/disruption, true",
+    "ToBeDeletedByClusterAutoscaler, true",
+    "dedicated, false"
+  })
+  void theTaintOfAnAutoscalersDrainCountsAsACordon(String key, boolean cordoned) {
+    node("a", "taints: [{key: %s, effect: NoSchedule}]".formatted(key));
+    assertThat(read(0).nodes().values())
+        .extracting(KubernetesNode::cordoned)
+        .containsExactly(cordoned);
+  }
+
+  @Test
+  void theLabelsGiveThePlatform() {
+    node("a", "");
+    assertThat(read(0).nodes().values())
+        .extracting(KubernetesNode::platform)
+        .containsExactly("linux/arm64");
   }
 
   @Test

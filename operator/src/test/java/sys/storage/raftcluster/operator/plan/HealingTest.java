@@ -7,6 +7,12 @@ import static sys.storage.raftcluster.operator.plan.SceneObjects.successor;
 
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import sys.storage.harness.model.Specs;
+import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.operator.metrics.OperatorMetrics;
+import sys.storage.raftcluster.operator.observe.Observation;
 
 /** When the operator replaces a member without a request, and when it does not. */
 class HealingTest {
@@ -48,6 +54,43 @@ class HealingTest {
   @Test
   void aVolumeOnADeletedNodeIsGivenUpAtOnce() {
     replaces(apart(silent()).deleted(3).pending(2, 0), 2);
+  }
+
+  @Test
+  void withoutASpareNodeADeletedNodeGetsThreeMinutesToRegisterAgain() {
+    PlacedScene drainedLongAgo = apart(silent()).deleted(4).pending(2, 10 * DELAY);
+    waits(drainedLongAgo.deleted(3, 179), "Degraded", "until 2026-01-01T00:00:01Z", "register");
+    replaces(drainedLongAgo.deleted(3, 180), 2);
+  }
+
+  @Test
+  void aHealthyVoterDoesNotMoveToAnUntriedPlatform() {
+    waits(crowded(new Scene()).ofAnotherPlatform(3), "FaultTolerant", "better");
+    replaces(crowded(new Scene()).ofAnotherPlatform(3).ofAnotherPlatform(2), 2);
+  }
+
+  @Test
+  void localVolumesWithoutHealingCauseAWarningAndChangeNoOtherCondition() {
+    PlacedScene warned = apart(new Scene()).withoutHealing();
+    waits(warned, "Degraded", "False LocalVolumesWithoutHealing", "set spec.healing");
+    waits(apart(new Scene()), "Degraded", "False AsExpected");
+    assertThat(warned.status().conditions())
+        .filteredOn(it -> !it.getType().equals("Degraded"))
+        .isSubsetOf(apart(new Scene()).status().conditions());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 2", "2, 1"})
+  void theMetricCountsTheLostVolumesOfMembersEvenWithoutALeader(int replicas, int lost) {
+    Observation seen = apart(silent().leaderless()).deleted(2).deleted(3).observation();
+    var cluster = new RaftCluster();
+    cluster.getMetadata().setName("demo");
+    cluster.getMetadata().setNamespace("shop");
+    cluster.setSpec(Specs.replicas(replicas));
+    var metrics = new OperatorMetrics();
+    metrics.recordVolumes(cluster, seen.claims().values(), seen.topology());
+    assertThat(metrics.scrape())
+        .contains("raftcluster_lost_volumes{namespace=\"shop\",raftcluster=\"demo\"} " + lost);
   }
 
   @Test

@@ -29,6 +29,7 @@ final class PlacedScene {
   private final Scene scene;
   private final Map<String, KubernetesNode> nodes = new HashMap<>();
   private final Map<String, Instant> pending = new HashMap<>();
+  private final Map<String, Instant> deletedAt = new HashMap<>();
   private final int[] places;
   private Optional<Duration> healAfter = Optional.of(Duration.ofSeconds(DELAY));
   private Optional<String> recorded = Optional.empty();
@@ -77,7 +78,20 @@ final class PlacedScene {
     return this;
   }
 
+  PlacedScene ofAnotherPlatform(int node) {
+    nodes.computeIfPresent(
+        "node-" + node,
+        (name, it) ->
+            new KubernetesNode(name, it.zone(), true, it.since(), false, true, "linux/arm64"));
+    return this;
+  }
+
   PlacedScene deleted(int node) {
+    return deleted(node, 0);
+  }
+
+  PlacedScene deleted(int node, int seconds) {
+    deletedAt.put("node-" + node, Scene.NOW.minusSeconds(seconds));
     nodes.remove("node-" + node);
     return this;
   }
@@ -166,7 +180,7 @@ final class PlacedScene {
         it.cooldown());
   }
 
-  private Observation observation() {
+  Observation observation() {
     Observation it = scene.observation();
     var pods = new TreeMap<>(it.pods());
     var podNodes = new HashMap<String, String>();
@@ -192,7 +206,7 @@ final class PlacedScene {
       volumes.put(
           "claim-uid-" + i,
           new ObservedVolume(
-              "volume-" + i, nodes.containsKey(node) ? Set.of(node) : Set.of(), true, node));
+              "volume-" + i, nodes.containsKey(node) ? Set.of(node) : Set.of(), true, node, Optional.ofNullable(deletedAt.get(node))));
     }
     return new Observation(
         it.recorded(),

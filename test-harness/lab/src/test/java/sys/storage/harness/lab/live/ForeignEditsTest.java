@@ -35,7 +35,9 @@ class ForeignEditsTest {
         .withName("patched")
         .patch(PatchContext.of(PatchType.JSON), ADDED_VARIABLE);
     test.scale(3);
-    assertThat(test.reports("Degraded", "AsExpected")).isTrue();
+    // The default storage class may be local, as in kind.
+    assertThat(test.condition("Degraded").orElseThrow().getReason())
+        .isIn("AsExpected", "LocalVolumesWithoutHealing");
   }
 
   /** Such a container is ready from each start to its end, and so is its pod. */

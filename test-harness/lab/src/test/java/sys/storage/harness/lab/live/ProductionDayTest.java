@@ -56,6 +56,7 @@ class ProductionDayTest {
     String example =
         laboratory
             .text(Path.of("examples/production.yaml"))
+            .replace("[amd64]", "[amd64, arm64]")
             .replace("  storageSize:", "  storageClassName: node\n  storageSize:");
     Commands.run(
         "kubectl",
