@@ -36,6 +36,9 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: ".status.conditions[?(@.type==\"UpToDate\")].reason"
+      name: Reason
+      type: string
     - jsonPath: .status.readyReplicas
       name: Ready
       priority: 1
@@ -1112,6 +1115,8 @@ spec:
               messageExpression: "'replicaOf cannot be used with safetyMode ' + self.safetyMode + ': a standby needs safetyMode: safe'"
               rule: self.safetyMode == 'safe' || !has(self.replicaOf)
           status:
+            default:
+              observedGeneration: -1
             properties:
               clusterId:
                 description: Unique ID of the Raft cluster. The operator records it before it bootstraps the cluster

@@ -36,6 +36,9 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: ".status.conditions[?(@.type==\"UpToDate\")].reason"
+      name: Reason
+      type: string
     - jsonPath: .status.location
       name: Location
       priority: 1
@@ -111,6 +114,8 @@ spec:
             - cluster
             type: object
           status:
+            default:
+              observedGeneration: -1
             properties:
               checksum:
                 description: SHA-256 checksum of the backup file
@@ -203,6 +208,9 @@ spec:
               name:
                 description: Name of the backup within the destination. Use it as spec.restoreFrom.name
                 type: string
+              observedGeneration:
+                description: Generation of the spec that this status reflects
+                type: integer
               phase:
                 description: Current phase of the backup
                 enum:

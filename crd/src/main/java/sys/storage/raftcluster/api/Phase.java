@@ -12,7 +12,7 @@ public enum Phase {
   /** Every desired member votes and is healthy. */
   @JsonProperty("Ready")
   READY,
-  /** A membership change is under way, and the cluster serves clients. */
+  /** A membership change or the planned restart of a member is under way. */
   @JsonProperty("Reconfiguring")
   RECONFIGURING,
   /**

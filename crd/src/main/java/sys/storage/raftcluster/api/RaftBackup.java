@@ -43,6 +43,10 @@ import java.io.Serial;
     jsonPath = ".metadata.creationTimestamp",
     type = AdditionalPrinterColumn.Type.DATE)
 @AdditionalPrinterColumn(
+    name = "Reason",
+    jsonPath = ".status.conditions[?(@.type==\"UpToDate\")].reason",
+    type = AdditionalPrinterColumn.Type.STRING)
+@AdditionalPrinterColumn(
     name = "Location",
     jsonPath = ".status.location",
     type = AdditionalPrinterColumn.Type.STRING,

@@ -28,7 +28,9 @@ public record RaftBackupStatus(
                 + " acknowledged writes")
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
         boolean unconfirmed,
-    @JsonPropertyDescription("Current conditions of the backup") List<Condition> conditions) {
+    @JsonPropertyDescription("Current conditions of the backup") List<Condition> conditions,
+    @JsonPropertyDescription("Generation of the spec that this status reflects")
+        long observedGeneration) {
 
   public static final RaftBackupStatus EMPTY =
       new RaftBackupStatus(
@@ -59,6 +61,11 @@ public record RaftBackupStatus(
     conditions = conditions == null ? List.of() : List.copyOf(conditions);
   }
 
+  /** A result that belongs to no generation yet: see {@link #observed}. */
+  public RaftBackupStatus(BackupPhase phase, long revision, long sizeBytes, String duration, String checksum, String location, String name, DestinationSpec destination, String member, String startedAt, String completedAt, boolean unconfirmed, List<Condition> conditions) {
+    this(phase, revision, sizeBytes, duration, checksum, location, name, destination, member, startedAt, completedAt, unconfirmed, conditions, 0);
+  }
+
   /** Whether nothing more will come of it. */
   public boolean ended() {
     return phase == BackupPhase.SUCCEEDED || phase == BackupPhase.FAILED;
@@ -84,6 +91,12 @@ public record RaftBackupStatus(
         since,
         completedAt,
         unconfirmed,
-        others);
+        others,
+        observedGeneration);
+  }
+
+  /** The same result as the status of the given generation. */
+  public RaftBackupStatus observed(long generation, List<Condition> others) {
+    return new RaftBackupStatus(phase, revision, sizeBytes, duration, checksum, location, name, destination, member, startedAt, completedAt, unconfirmed, others, generation);
   }
 }

@@ -171,4 +171,30 @@ public record RaftClusterStatus(
         standby,
         others);
   }
+
+  public RaftClusterStatus withObservedGeneration(long generation) {
+    return new RaftClusterStatus(
+        generation,
+        phase,
+        mode,
+        clusterId,
+        leader,
+        term,
+        replicas,
+        readyReplicas,
+        readyReadReplicas,
+        selector,
+        currentReconfigStep,
+        jointState,
+        configurationIndex,
+        lastReconfigAt,
+        lastReconfigEndedAt,
+        dataMiB,
+        failureTolerance,
+        storageSize,
+        members,
+        violations,
+        standby,
+        conditions);
+  }
 }

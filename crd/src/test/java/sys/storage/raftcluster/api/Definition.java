@@ -40,6 +40,7 @@ final class Definition {
           "Took",
           "Verified",
           "Age",
+          "Reason",
           "Ready",
           "Joint",
           "Tolerates",
@@ -90,6 +91,9 @@ final class Definition {
     version.getAdditionalPrinterColumns().forEach(Definition::withoutZeroPriority);
     JSONSchemaProps root = version.getSchema().getOpenAPIV3Schema();
     withoutDoubleRules(root);
+    // kstatus takes a resource without a status as finished.
+    field(root, "status")
+        .setDefault(JsonNodeFactory.instance.objectNode().put("observedGeneration", -1));
     keyed(field(root, "status", "conditions"), "type");
   }
 

@@ -29,7 +29,12 @@ record BackupWrites(KubernetesClient client, InstantSource clock) {
 
   /** Sets a condition of the cluster. */
   void report(RaftCluster cluster, ClusterCondition which, Finding finding) {
-    condition(cluster, conditions(cluster), finding.as(which.type), which.manager);
+    Condition wanted = finding.as(which.type);
+    // A restore happens once, and kubectl wait would ignore its result in later generations.
+    if (which != ClusterCondition.RESTORED) {
+      wanted.setObservedGeneration(cluster.getMetadata().getGeneration());
+    }
+    condition(cluster, conditions(cluster), wanted, which.manager);
   }
 
   /**

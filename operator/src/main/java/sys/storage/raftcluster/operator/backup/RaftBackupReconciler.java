@@ -50,7 +50,7 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
   /** The controller's name. */
   public static final String NAME = "raftbackup";
 
-  /** The only condition that this controller sets: whether the backup is complete. */
+  /** The condition that says whether the backup is complete. */
   static final String COMPLETE = "Complete";
 
   private static final Logger LOG = LoggerFactory.getLogger(RaftBackupReconciler.class);
@@ -103,12 +103,14 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
       return UpdateControl.noUpdate();
     }
     RaftBackupStatus before = backup.progress();
-    if (before.ended()) {
+    // An ended backup may have a new generation, or a status from an earlier release.
+    RaftBackupStatus after =
+        BackupProgress.addTo(before.ended() ? before : next(backup, before), backup, now());
+    if (before.ended() && after.equals(before)) {
       keepRecord(backup);
       pods.remove(backup, BackupPods.nameFor(backup));
       return UpdateControl.noUpdate();
     }
-    RaftBackupStatus after = next(backup, before);
     if (!after.equals(before)) {
       write(backup, after);
     }
@@ -344,7 +346,7 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
       RaftBackupStatus before, String status, BackupReason reason, String text) {
     String since =
         before.conditions().stream()
-            .filter(old -> old.getStatus().equals(status))
+            .filter(old -> old.getType().equals(COMPLETE) && old.getStatus().equals(status))
             .map(Condition::getLastTransitionTime)
             .findFirst()
             .orElseGet(() -> now().toString());

@@ -126,12 +126,11 @@ public final class Reconciliation {
 
   /**
    * Records in the status why a pass failed, unless the status already says so. The rest of the
-   * status is left as it is, including the observed generation, so that readers can tell that it
-   * may be outdated.
+   * status is left as it is, and each condition keeps the generation that it describes.
    */
   public void reportFailure(RaftCluster cluster, RuntimeException failure) {
     RaftClusterStatus before = statusOf(cluster);
-    RaftClusterStatus after = ReconcileErrorStatus.of(before, failure, clock.instant());
+    RaftClusterStatus after = ReconcileErrorStatus.of(before, cluster.getMetadata().getGeneration(), failure, clock.instant());
     if (after.equals(before)) {
       return;
     }

@@ -98,7 +98,7 @@ final class ContainerExits {
           .formatted(pod.getMetadata().getName());
     }
     String why = reason(Objects.requireNonNullElse(end.getMessage(), ""));
-    return "the member in pod %s exited with code %d%s%s%s; see kubectl logs -n %s %s --previous"
+    return "the member in pod %s exited with code %d%s%s%s; see kubectl logs -n %s %s -c %s --previous"
         .formatted(
             pod.getMetadata().getName(),
             end.getExitCode(),
@@ -106,7 +106,8 @@ final class ContainerExits {
             restarted(pod, status, end),
             why.isEmpty() ? "" : ": " + why,
             pod.getMetadata().getNamespace(),
-            pod.getMetadata().getName());
+            pod.getMetadata().getName(),
+            Names.CONTAINER);
   }
 
   private static String restarted(Pod pod, ContainerStatus status, ContainerStateTerminated end) {

@@ -118,6 +118,7 @@ public record KubernetesObjects(
             unlabelled(names, pods),
             former(cluster, names, pieces, pods, claims, memory),
             CreationFailures.latest(set, pods, events),
+            ObservedRollout.of(pieces.values(), claims),
             memory,
             now),
         pods(cluster, names::ordinal, set, pods, podEvents, now),
@@ -145,6 +146,7 @@ public record KubernetesObjects(
       Map<String, String> unlabelled,
       SortedSet<String> former,
       Optional<String> notCreated,
+      ObservedRollout rollout,
       OperatorCaches memory,
       Instant now) {
     Optional<Integer> replicas = set.map(found -> found.getSpec().getReplicas());
@@ -219,7 +221,8 @@ public record KubernetesObjects(
         former,
         memory.secrets().all(uid),
         tls,
-        memory.primaries().last(uid, now));
+        memory.primaries().last(uid, now),
+        rollout);
   }
 
   /** Compares the admin Secret. Not cached, because an old secret expires with time. */
@@ -370,7 +373,7 @@ public record KubernetesObjects(
    * Whether the controller has seen the current spec. Until then, the update revision belongs to an
    * older template.
    */
-  private static boolean isObserved(StatefulSet set) {
+  static boolean isObserved(StatefulSet set) {
     return set.getStatus() != null
         && set.getStatus().getObservedGeneration() != null
         && set.getStatus().getObservedGeneration() >= set.getMetadata().getGeneration();

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.operator.tls.AuthorityChange;
 import sys.storage.raftcluster.operator.tls.CertificateRefusal;
 import sys.storage.raftcluster.operator.tls.MemberHostNames;
 import sys.storage.raftcluster.operator.tls.MemberKeyMaterial;
@@ -50,6 +51,7 @@ public record ObservedTls(
     Map<TlsSecret, String> wrong,
     Map<TlsSecret, RepairPause> givenUp,
     Optional<Instant> notAfter,
+    Optional<AuthorityChange> authorityChange,
     MemberTlsSettings access) {
 
   /** The state of a cluster that neither uses nor requests TLS. */
@@ -65,6 +67,7 @@ public record ObservedTls(
           Map.of(),
           Map.of(),
           Map.of(),
+          Optional.empty(),
           Optional.empty(),
           MemberTlsSettings.PLAIN);
 
@@ -127,6 +130,7 @@ public record ObservedTls(
         wrong,
         givenUp,
         shown.map(MemberKeyMaterial::notAfter),
+        certificates.authorityChange(),
         new MemberTlsSettings(
             hosts(MemberHostNames.of(cluster), pods, certified),
             memory.certificates().authorities(uid),

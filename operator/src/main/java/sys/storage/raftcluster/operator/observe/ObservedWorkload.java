@@ -42,7 +42,8 @@ public record ObservedWorkload(
     SortedSet<String> former,
     AdminSecrets adminSecrets,
     ObservedTls tls,
-    ObservedPrimary primary) {
+    ObservedPrimary primary,
+    ObservedRollout rollout) {
 
   public ObservedWorkload {
     versions = Map.copyOf(versions);
@@ -51,6 +52,23 @@ public record ObservedWorkload(
     taken = Map.copyOf(taken);
     unlabelled = Map.copyOf(unlabelled);
     former = Collections.unmodifiableSortedSet(new TreeSet<>(former));
+  }
+
+  /** Creates a workload that Kubernetes has carried out. */
+  public ObservedWorkload(
+    Optional<Integer> replicas,
+    Optional<DisruptionBudget> budget,
+    Optional<String> notCreated,
+    Map<ManagedObject, String> versions,
+    Map<ManagedObject, String> wrong,
+    Map<ManagedObject, RepairPause> givenUp,
+    Map<ManagedObject, String> taken,
+    Map<String, String> unlabelled,
+    SortedSet<String> former,
+    AdminSecrets adminSecrets,
+    ObservedTls tls,
+    ObservedPrimary primary) {
+    this(replicas, budget, notCreated, versions, wrong, givenUp, taken, unlabelled, former, adminSecrets, tls, primary, ObservedRollout.COMPLETE);
   }
 
   /** Creates the workload of a cluster that is not a standby and does not use TLS. */

@@ -34,6 +34,11 @@ public final class Planner {
                       "spec.paused is true: the operator changes nothing until it is set to"
                           + " false"));
     }
+    return unpaused(desired, seen, now);
+  }
+
+  /** What to do next if the cluster is not paused, or what a pause holds back. */
+  public static Action unpaused(DesiredState desired, Observation seen, Instant now) {
     return ObjectRules.next(desired, seen, now)
         .or(() -> PodRules.next(desired, seen))
         .or(() -> QuorumRules.startOrStop(desired, seen))

@@ -147,7 +147,7 @@ public enum HealthReason implements Reason {
       "OperatorFails",
       "The operator could not observe the cluster, or could not finish reconciling it. The"
           + " message says why. The rest of the status may be outdated and reflects the generation"
-          + " in `observedGeneration`.",
+          + " in each condition's `observedGeneration`.",
       ReportedIn.DEGRADED),
   PODS_NOT_CREATED(
       "PodsNotCreated",
@@ -192,7 +192,7 @@ public enum HealthReason implements Reason {
   NODE_FAILS(
       "NodeFails",
       "The member [exited](../repair/messages.md#a-member), or did not answer its liveness"
-          + " probe for five minutes. See `kubectl logs POD --previous`.",
+          + " probe for five minutes. See `kubectl logs POD -c raft-node --previous`.",
       ReportedIn.DEGRADED),
   OOM_KILLED(
       "OOMKilled",

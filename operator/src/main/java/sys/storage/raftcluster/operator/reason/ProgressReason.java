@@ -4,7 +4,23 @@ import java.util.List;
 
 /** Reasons that say what the operator is doing, has done or is waiting for. */
 public enum ProgressReason implements Reason {
-  SETTLED("Settled", "`False`: nothing is left to do.", ReportedIn.PROGRESSING),
+  SETTLED("Settled", "Nothing is left to do.", ReportedIn.PROGRESSING, ReportedIn.UP_TO_DATE),
+  PLANNED_RESTART(
+      "PlannedRestart",
+      "The operator has stopped one member to update or replace it, so `Degraded` is `False`."
+          + " A cluster of one or two voters serves no clients until that member is back.",
+      ReportedIn.PROGRESSING,
+      ReportedIn.READY,
+      ReportedIn.DEGRADED),
+  VOLUME_GROWING(
+      "VolumeGrowing",
+      "A claim asks for `spec.storageSize`, but its volume is still smaller. If that lasts,"
+          + " describe the claim: some drivers grow a volume only when its pod restarts.",
+      ReportedIn.UP_TO_DATE),
+  WAITING_FOR_BACKUPS(
+      "WaitingForBackups",
+      "The operator has yet to check `spec.backup`, or `LogArchived` is not `True`.",
+      ReportedIn.UP_TO_DATE),
   ADD_LEARNER(
       "AddLearner",
       "A new member joins as a learner, which receives the log but does not vote.",

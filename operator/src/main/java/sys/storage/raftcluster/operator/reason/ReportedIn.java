@@ -18,6 +18,17 @@ public enum ReportedIn {
           + " name of an [event](#events) whose action is under way, or the reason of"
           + " [`Degraded`](#degraded) when the operator waits for you. If an action has to be"
           + " retried, `(not yet: …)` in the message gives the cause."),
+  UP_TO_DATE(
+      "UpToDate",
+      "This condition is `True` when the current spec is in effect on every member, or when a"
+          + " RaftBackup is complete. Wait for a change with `kubectl wait"
+          + " --for=condition=UpToDate raft/demo --timeout=10m`. The `REASON` column shows its"
+          + " reason, which is one of those below or that of another condition.\n\n"
+          + "While it is `False`, either `Reconciling` or `Stalled` is `True`, for Helm and Flux."
+          + " `Stalled` means that you must act. An obstacle may pass, so `Stalled` is `Unknown`"
+          + " at first: for 30 s after a crash, a failed pull or a refusal, for two minutes if a"
+          + " Secret or quota is missing, and for ten minutes if a pod waits for a Kubernetes"
+          + " node or a volume. A change of the spec starts that time again."),
   FAULT_TOLERANT(
       "FaultTolerant",
       "This condition says whether the active voters keep a quorum after the loss of any"

@@ -9,6 +9,18 @@ public enum TlsReason implements Reason {
       "`True`: members and clients use only TLS. The message says when the certificate"
           + " expires.",
       ReportedIn.ENCRYPTED),
+  INTRODUCING_NEW_AUTHORITY(
+      "IntroducingNewAuthority",
+      "The CA is changing, and members present the old certificate until the time in the"
+          + " message. Give clients both CAs before then. `Encrypted` stays `True`.",
+      ReportedIn.ENCRYPTED,
+      ReportedIn.EVENTS),
+  RETIRING_OLD_AUTHORITY(
+      "RetiringOldAuthority",
+      "Members switch to the new CA's certificate, and trust the old CA until the time in the"
+          + " message. `Encrypted` stays `True`.",
+      ReportedIn.ENCRYPTED,
+      ReportedIn.EVENTS),
   TURNING_ON(
       "TurningOn",
       "Members are switching to TLS. They restart one at a time or wait for Kubernetes to"

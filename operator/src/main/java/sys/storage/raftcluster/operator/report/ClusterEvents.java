@@ -48,6 +48,7 @@ public final class ClusterEvents {
     deed(it).ifPresent(notices::add);
     trouble(it.before(), after).ifPresent(notices::add);
     FaultTolerance.warning(it.before(), after).ifPresent(notices::add);
+    TlsCondition.event(it.before(), after).ifPresent(notices::add);
     unsafe(it.before(), after).ifPresent(notices::add);
     violations(it.before(), after).forEach(notices::add);
     // Skip duplicates: when a cluster is fenced, the Degraded condition has already produced the

@@ -20,6 +20,7 @@ import sys.storage.raftcluster.api.SafetyMode;
 import sys.storage.raftcluster.operator.observe.StatusReader;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.CopiedVolumes;
+import sys.storage.raftcluster.operator.plan.HoldReason;
 import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.plan.Situation;
 import sys.storage.raftcluster.operator.reason.HealthReason;
@@ -55,6 +56,9 @@ final class Conditions {
                 condition(it, DEGRADED, degraded(it, phase)),
                 condition(it, SAFETY_MODE, safetyMode(it.desired().safetyMode())),
                 FaultTolerance.condition(it)),
+            new WaitConditions(
+                    it.before().conditions(), it.cluster().getMetadata().getGeneration(), it.now())
+                .of(SpecProgress.of(it)),
             TlsCondition.of(it).map(verdict -> condition(it, ENCRYPTED, verdict)).stream(),
             // A refused volume expansion also gets its own condition, because Degraded shows only
             // the worst problem, and later passes must still be able to read the refusal from the
@@ -90,8 +94,8 @@ final class Conditions {
               false,
               HealthReason.QUORUM_LOST,
               "a majority of the members does not answer, so nothing can be written"
-                  + (silentPodsRun(it) ? " until it does" : ": bring their pods back")
-                  + lastResort(it));
+                  + LostVolumes.withoutLeader(it).map(lost -> ": " + lost.text()).orElseGet(() -> (silentPodsRun(it) ? " until it does" : ": bring their pods back")
+                  + lastResort(it)));
       case HIBERNATED ->
           new Verdict(
               false,
@@ -100,7 +104,7 @@ final class Conditions {
                   ? "spec.replicas is 0: no member is running"
                   : "the members are starting again");
       case RECONFIGURING ->
-          new Verdict(false, HealthReason.RECONFIGURING, "a membership change is in progress");
+          plannedRestart(it).orElseGet(() -> new Verdict(false, HealthReason.RECONFIGURING, "a membership change is in progress"));
       case DEGRADED ->
           it.situation()
               .map(situation -> unhealthy(it, situation))
@@ -135,7 +139,7 @@ final class Conditions {
         .count();
   }
 
-  private static Verdict progressing(ReportInputs it) {
+  static Verdict progressing(ReportInputs it) {
     if (it.deferred()) {
       return new Verdict(
           true,
@@ -147,7 +151,11 @@ final class Conditions {
     if (refused.isPresent()) {
       return refused.get();
     }
+    Optional<Verdict> restart = PlannedRestart.of(it);
     return switch (it.action()) {
+      case Action.Settled _ when restart.isPresent() -> restart.get();
+      case Action.Hold hold when restart.isPresent() && hold.reason() == HoldReason.NO_LEADER ->
+          restart.get();
       case Action.Settled _ ->
           new Verdict(
               false,
@@ -199,11 +207,15 @@ final class Conditions {
       case DEGRADED -> new Verdict(true, HealthReason.NO_LEADER, noLeader(it));
       case QUORUM_LOST -> new Verdict(true, HealthReason.QUORUM_LOST, quorumLost(it));
       case PENDING, READY, RECONFIGURING, HIBERNATED ->
-          HealthDiagnosis.tolerated(it)
-              .map(text -> new Verdict(false, HealthReason.TOLERATED, text))
+          plannedRestart(it).or(() -> HealthDiagnosis.tolerated(it)
+              .map(text -> new Verdict(false, HealthReason.TOLERATED, text)))
               .or(() -> FaultTolerance.localVolumes(it))
               .orElseGet(() -> new Verdict(false, HealthReason.AS_EXPECTED, asExpected(it)));
     };
+  }
+
+  private static Optional<Verdict> plannedRestart(ReportInputs it) {
+    return PlannedRestart.of(it).map(work -> new Verdict(false, work.reason(), work.text()));
   }
 
   /** Crowded voters do not degrade a cluster, because a single Kubernetes node is a valid setup. */

@@ -65,10 +65,11 @@ final class HealthDiagnosis {
         .or(() -> repairsRefused(it))
         .or(() -> forced(it))
         .or(() -> it.situation().flatMap(situation -> stranded(it, situation)))
+        .or(() -> LostVolumes.withoutLeader(it))
         .or(() -> pods(it))
         .or(() -> full(it))
         .or(() -> notCreated(it))
-        .or(() -> silentVoters(it))
+        .or(() -> silentVoters(it).filter(_ -> PlannedRestart.of(it).isEmpty()))
         .or(() -> certificateRefused(it));
   }
 
@@ -76,7 +77,7 @@ final class HealthDiagnosis {
    * Reports a certificate that the operator refuses to give to the members. This is the least
    * severe impairment, because the members continue with their current certificate.
    */
-  private static Optional<Trouble> certificateRefused(ReportInputs it) {
+  static Optional<Trouble> certificateRefused(ReportInputs it) {
     return it.seen()
         .workload()
         .tls()
@@ -89,7 +90,7 @@ final class HealthDiagnosis {
    * object by {@link #repairsRefused}, and a failed standby call, which does not impair the
    * members, by {@link StandbyReport#trouble}.
    */
-  private static Optional<Trouble> failed(ReportInputs it) {
+  static Optional<Trouble> failed(ReportInputs it) {
     return it.outcome() instanceof Outcome.Failed(Reason reason, String why)
             && !reason.equals(HealthReason.STORAGE_GROWTH_REFUSED)
             && !(it.action() instanceof Action.StandbyCall)
@@ -123,14 +124,14 @@ final class HealthDiagnosis {
    * Reports that the operator is waiting for something that only a user can fix. Appends any pod
    * problem, because that problem may be the reason why a member is down.
    */
-  private static Optional<Trouble> held(ReportInputs it) {
+  static Optional<Trouble> held(ReportInputs it) {
     return it.action() instanceof Action.Hold(var reason, String text, var _)
             && reason.needsPerson()
         ? Optional.of(new Trouble(reason.reported(), withPodProblem(it, text)))
         : Optional.empty();
   }
 
-  private static Optional<Trouble> namesTaken(ReportInputs it) {
+  static Optional<Trouble> namesTaken(ReportInputs it) {
     return Optional.of(new TreeSet<>(it.seen().workload().taken().values()))
         .filter(taken -> !taken.isEmpty())
         .map(taken -> new Trouble(HealthReason.NAME_TAKEN, HoldReason.nameTaken(taken)));
@@ -141,7 +142,7 @@ final class HealthDiagnosis {
    * in the order in which the operator writes them. The objects are retried in turn, so reporting
    * the latest refusal would make the message change all the time.
    */
-  private static Optional<Trouble> repairsRefused(ReportInputs it) {
+  static Optional<Trouble> repairsRefused(ReportInputs it) {
     var refused = new HashMap<String, String>();
     ObservedWorkload workload = it.seen().workload();
     workload.tls().givenUp().forEach((key, why) -> put(refused, why, ActionDescriptions.kind(key)));
@@ -270,13 +271,13 @@ final class HealthDiagnosis {
    * Reports that the cluster has no room for new data. Only the leader's state counts, because all
    * writes go through the leader.
    */
-  private static Optional<Trouble> full(ReportInputs it) {
+  static Optional<Trouble> full(ReportInputs it) {
     return it.situation()
         .flatMap(situation -> situation.leader().full())
         .map(why -> new Trouble(HealthReason.FULL, "the cluster accepts no new data: " + why));
   }
 
-  private static Optional<Trouble> notCreated(ReportInputs it) {
+  static Optional<Trouble> notCreated(ReportInputs it) {
     return it.seen()
         .workload()
         .notCreated()

@@ -20,6 +20,9 @@ final class Phases {
       return it.seen().recorded().bootstrapped() ? Phase.HIBERNATED : Phase.PENDING;
     }
     Optional<Situation> situation = it.situation();
+    if (PlannedRestart.of(it).isPresent() && HealthDiagnosis.impairment(it).isEmpty()) {
+      return Phase.RECONFIGURING;
+    }
     if (situation.isEmpty()) {
       return leaderless(it);
     }

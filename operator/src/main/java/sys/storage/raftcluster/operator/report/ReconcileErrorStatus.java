@@ -3,19 +3,23 @@ package sys.storage.raftcluster.operator.report;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.operator.reason.HealthReason;
 
-/** Builds the status after a pass failed with an exception. Only Degraded is updated. */
+/** Builds the status after a pass failed with an exception. */
 public final class ReconcileErrorStatus {
+
+  /** The API server or a webhook may be restarting. */
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private ReconcileErrorStatus() {}
 
   public static RaftClusterStatus of(
-      RaftClusterStatus before, RuntimeException failure, Instant now) {
+      RaftClusterStatus before, long generation, RuntimeException failure, Instant now) {
     String message = text(failure);
     List<Condition> conditions =
         before.conditions().stream()
@@ -24,7 +28,17 @@ public final class ReconcileErrorStatus {
                     old.getType().equals(Conditions.DEGRADED) ? degraded(old, message, now) : old)
             .toList();
     boolean known = conditions.stream().anyMatch(it -> it.getType().equals(Conditions.DEGRADED));
-    return before.withConditions(known ? conditions : List.of(degraded(first(), message, now)));
+    RaftClusterStatus after =
+        before.withConditions(
+            new WaitConditions(before.conditions(), generation, now)
+                .addTo(
+                    known ? conditions : List.of(degraded(first(), message, now)),
+                    new SpecState.Blocked(HealthReason.OPERATOR_FAILS, message, PATIENCE, false)));
+    // Tools read Stalled only in a status of the current generation.
+    return Conditions.find(after, WaitConditions.STALLED)
+        .filter(stalled -> stalled.getStatus().equals("True"))
+        .map(_ -> after.withObservedGeneration(generation))
+        .orElse(after);
   }
 
   private static Condition first() {

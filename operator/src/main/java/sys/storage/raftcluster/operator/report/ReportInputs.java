@@ -1,11 +1,14 @@
 package sys.storage.raftcluster.operator.report;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raftcluster.api.MemberRole;
+import sys.storage.raftcluster.api.MemberStatus;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.ReconfigStep;
@@ -82,5 +85,17 @@ public record ReportInputs(
             .map(MemberId::name)
             .map(desired.names()::ordinal)
             .allMatch(ordinal -> ordinal.isPresent() && ordinal.getAsInt() < desired.replicas());
+  }
+
+  /** The names of the voters, according to the members or else to the previous status. */
+  List<String> voterNames() {
+    return seen.leaderOrLatest()
+        .map(node -> node.configuration().configuration().voters().stream().map(MemberId::name))
+        .orElseGet(
+            () ->
+                before().members().stream()
+                    .filter(it -> it.role() == MemberRole.LEADER || it.role() == MemberRole.VOTER)
+                    .map(MemberStatus::nodeID))
+        .toList();
   }
 }

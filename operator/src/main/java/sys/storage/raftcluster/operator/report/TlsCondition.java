@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sys.storage.raft.client.tls.TlsMode;
+import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedTls;
 import sys.storage.raftcluster.operator.reason.TlsReason;
+import sys.storage.raftcluster.operator.tls.AuthorityChange;
 import sys.storage.raftcluster.operator.tls.CertificateRefusal;
+import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 
 /** Reports whether members and clients use TLS, and when the members' certificate expires. */
@@ -22,7 +25,7 @@ final class TlsCondition {
   static Optional<Conditions.Verdict> of(ReportInputs it) {
     ObservedTls tls = it.seen().workload().tls();
     return tls.asked() || tls.stage() != TlsStage.OFF
-        ? Optional.of(verdict(tls, acceptingPlainText(it.seen()), it.now()))
+        ? Optional.of(verdict(it, tls))
         : Optional.empty();
   }
 
@@ -42,18 +45,22 @@ final class TlsCondition {
         .toList();
   }
 
-  private static Conditions.Verdict verdict(ObservedTls tls, List<String> plain, Instant now) {
+  private static Conditions.Verdict verdict(ReportInputs it, ObservedTls tls) {
+    List<String> plain = acceptingPlainText(it.seen());
     boolean required = tls.stage() == TlsStage.REQUIRED && plain.isEmpty();
     if (tls.refusal().isPresent()) {
       CertificateRefusal refusal = tls.refusal().get();
       return new Conditions.Verdict(
-          required, refusal.reason(), refusal.text() + "; until then " + meanwhile(tls, now));
+          required, refusal.reason(), refusal.text() + "; until then " + meanwhile(tls, it.now()));
     }
     if (!tls.asked()) {
       return new Conditions.Verdict(
           required,
           TlsReason.TURNING_OFF,
           "spec.tls was removed: the members switch back to plain text, one at a time");
+    }
+    if (required && tls.authorityChange().isPresent()) {
+      return changing(tls.authorityChange().get(), TlsSecret.MEMBERS.nameIn(it.desired().names()));
     }
     if (required) {
       return new Conditions.Verdict(
@@ -66,6 +73,31 @@ final class TlsCondition {
             ? "plain text is still accepted by %s; Kubernetes needs up to two minutes to update the files in a pod"
                 .formatted(String.join(", ", plain))
             : "plain text is also accepted until every member has restarted with a certificate");
+  }
+
+  private static Conditions.Verdict changing(AuthorityChange step, String secret) {
+    String advice = "; clients need both CAs, which ca.crt of the Secret %s holds".formatted(secret);
+    return step.presented()
+        ? new Conditions.Verdict(
+            true,
+            TlsReason.RETIRING_OLD_AUTHORITY,
+            "the members switch to the new CA's certificate, and trust the old CA until " + step.until() + advice)
+        : new Conditions.Verdict(
+            true,
+            TlsReason.INTRODUCING_NEW_AUTHORITY,
+            "the members learn the new CA, and present the old certificate until " + step.until() + advice);
+  }
+
+  /** Returns an event if a step of a change of the certificate authority has just begun. */
+  static Optional<ClusterEvent> event(RaftClusterStatus before, RaftClusterStatus after) {
+    return Conditions.find(after, Conditions.ENCRYPTED)
+        .flatMap(
+            now ->
+                Stream.of(TlsReason.INTRODUCING_NEW_AUTHORITY, TlsReason.RETIRING_OLD_AUTHORITY)
+                    .filter(step -> step.matches(now))
+                    .filter(step -> before.conditions().stream().noneMatch(step::matches))
+                    .findFirst()
+                    .map(step -> ClusterEvent.normal(step, now.getMessage())));
   }
 
   private static String end(ObservedTls tls) {

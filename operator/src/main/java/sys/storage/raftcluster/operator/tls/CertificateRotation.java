@@ -3,6 +3,7 @@ package sys.storage.raftcluster.operator.tls;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +35,14 @@ record CertificateRotation(MemberKeyMaterial files, Optional<Instant> since) {
     // Members do not verify each other with the clients' authorities, so those change in one step.
     return new CertificateRotation(
         next.files.trustingClientsOf(source.clientAuthorities()), next.since);
+  }
+
+  /** Returns the step that waits for the members to see their files, if there is one. */
+  Optional<AuthorityChange> step(CertificateSource source) {
+    boolean presented = source.isContentWith(files);
+    return since
+        .filter(_ -> !presented || !source.authorities().containsAll(files.authorities()))
+        .map(at -> new AuthorityChange(presented, at.plus(SPREAD).truncatedTo(ChronoUnit.SECONDS)));
   }
 
   private CertificateRotation nextForMembers(CertificateSource source, Instant now) {

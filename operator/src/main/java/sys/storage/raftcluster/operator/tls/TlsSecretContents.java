@@ -97,6 +97,11 @@ public final class TlsSecretContents {
     return found.taken().isEmpty() && (!asked.asked() || held.isPresent() || source.isPresent());
   }
 
+  /** Returns the step of a change of the certificate authority, if one is under way. */
+  public Optional<AuthorityChange> authorityChange() {
+    return held.flatMap(rotation -> source.flatMap(rotation::step));
+  }
+
   /** Returns the files with the certificate that the members present now. */
   public Optional<MemberKeyMaterial> shown() {
     return held.map(CertificateRotation::files);

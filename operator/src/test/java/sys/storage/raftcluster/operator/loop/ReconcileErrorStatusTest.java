@@ -25,6 +25,7 @@ class ReconcileErrorStatusTest {
     RaftClusterStatus after =
         ReconcileErrorStatus.of(
             RaftClusterStatus.EMPTY.withConditions(List.of(degraded)),
+            1,
             new IllegalStateException("a defect"),
             Instant.parse("2026-01-02T00:00:00.5Z"));
 

@@ -17,6 +17,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sys.storage.raftcluster.operator.Main;
 
 class PodProblemsTest {
 
@@ -114,7 +115,7 @@ class PodProblemsTest {
                 PodProblem.Kind.NODE_FAILS,
                 "the member in pod demo-2 exited with code 3 and was restarted 2 times since"
                     + " 2026-01-01T09:00:00Z (CrashLoopBackOff): ERROR Main no disk; see kubectl"
-                    + " logs -n shop demo-2 --previous"));
+                    + " logs -n shop demo-2 -c raft-node --previous"));
     assertThat(running).isEqualTo(waiting);
     assertThat(ended).isEqualTo(waiting);
   }

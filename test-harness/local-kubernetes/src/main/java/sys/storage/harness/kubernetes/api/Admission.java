@@ -151,6 +151,9 @@ final class Admission {
     }
     if (type.hasStatus()) {
       object.remove("status");
+      if (type.custom()) {
+        complete(type, object); // Kubernetes adds the default of the status on every read.
+      }
     }
     KindRules.of(type).prepareCreate(object, store);
   }

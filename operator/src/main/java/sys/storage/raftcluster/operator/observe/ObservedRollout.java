@@ -1,0 +1,40 @@
+package sys.storage.raftcluster.operator.observe;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * How far Kubernetes has carried out what the operator wrote.
+ *
+ * @param templatePending whether a StatefulSet has a spec that its controller has not seen. No pod
+ *     counts as outdated until then, although it may be
+ * @param capacities the real size of each claim's volume in bytes, by the claim's name
+ */
+public record ObservedRollout(boolean templatePending, Map<String, Long> capacities) {
+  /** Kubernetes has nothing left to do. */
+  public static final ObservedRollout COMPLETE = new ObservedRollout(false, Map.of());
+
+  public ObservedRollout {
+    capacities = Map.copyOf(capacities);
+  }
+
+  static ObservedRollout of(
+      Collection<HasMetadata> objects, Collection<PersistentVolumeClaim> claims) {
+    var capacities = new HashMap<String, Long>();
+    for (PersistentVolumeClaim claim : claims) {
+      Optional.ofNullable(claim.getStatus())
+          .map(status -> status.getCapacity().get("storage"))
+          .map(size -> size.getNumericalAmount().longValue())
+          .ifPresent(bytes -> capacities.put(claim.getMetadata().getName(), bytes));
+    }
+    return new ObservedRollout(
+        objects.stream()
+            .anyMatch(it -> it instanceof StatefulSet set && !KubernetesObjects.isObserved(set)),
+        capacities);
+  }
+}

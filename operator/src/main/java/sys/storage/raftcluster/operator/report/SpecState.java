@@ -1,0 +1,26 @@
+package sys.storage.raftcluster.operator.report;
+
+import java.time.Duration;
+import sys.storage.raftcluster.operator.reason.Reason;
+
+/** Whether the spec of a resource is in effect. {@link WaitConditions} shows it to tools. */
+public sealed interface SpecState {
+  Reason reason();
+
+  String text();
+
+  /** Nothing is left to do. */
+  record InEffect(Reason reason, String text) implements SpecState {}
+
+  /** The spec will take effect without a person. */
+  record UnderWay(Reason reason, String text) implements SpecState {}
+
+  /**
+   * Something is in the way that needs a person if it lasts.
+   *
+   * @param patience how long it may last
+   * @param mayPass whether work is under way that may remove it, however long it has lasted
+   */
+  record Blocked(Reason reason, String text, Duration patience, boolean mayPass)
+      implements SpecState {}
+}
