@@ -170,6 +170,7 @@ public final class TestNode implements AutoCloseable {
     settings.adminPort = ports.admin();
     settings.etcdPort = ports.etcd();
     settings.readReplica = addresses.readReplicas.contains(directory.member().name());
+    settings.requireAuth = addresses.requiringAuth.contains(directory.member().name());
     settings.adminSecrets = addresses.adminSecrets;
     settings.tlsDir = addresses.tlsDirs.getOrDefault(directory.member().name(), "");
     AtomicLong error = addresses.clockErrorMillis(directory.member().name());
@@ -233,6 +234,7 @@ public final class TestNode implements AutoCloseable {
 
     private final ConcurrentHashMap<String, Ports> ports = new ConcurrentHashMap<>();
     private final Set<String> readReplicas = ConcurrentHashMap.newKeySet();
+    private final Set<String> requiringAuth = ConcurrentHashMap.newKeySet();
     private volatile Optional<PeerProxy> proxy = Optional.empty();
     private volatile boolean servesEtcd;
     private volatile boolean keepsPorts;
@@ -332,6 +334,11 @@ public final class TestNode implements AutoCloseable {
     /** Lets a node be a read replica when it starts from now on. */
     public void markReadReplica(String name) {
       readReplicas.add(name);
+    }
+
+    /** Lets a member require authentication when it starts from now on. */
+    public void requireAuth(String name) {
+      requiringAuth.add(name);
     }
 
     /** Puts the peer ports of nodes that start from now on behind a proxy. */

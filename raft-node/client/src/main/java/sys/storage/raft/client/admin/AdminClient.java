@@ -19,7 +19,7 @@ import sys.storage.raft.client.Problem;
  * limit of a request is the timeout passed to the constructor, plus any waiting time that the
  * request itself specifies.
  */
-public final class AdminClient implements AdminApi, StandbyApi {
+public final class AdminClient implements AdminApi, AuthApi, StandbyApi {
 
   private static final int MAX_SHOWN_BODY_CHARS = 200;
   private static final long MAX_ANSWER_BYTES = 4 << 20;
@@ -125,6 +125,11 @@ public final class AdminClient implements AdminApi, StandbyApi {
   @Override
   public Answer<AdminResult.Standby> promote(AdminRequest.Promote request) {
     return post("promote", request, AdminResult.Standby.class, 0);
+  }
+
+  @Override
+  public Answer<AdminResult.RootPasswordSet> setRootPassword(AdminRequest.SetRootPassword request) {
+    return post("root-password", request, AdminResult.RootPasswordSet.class, 0);
   }
 
   @Override

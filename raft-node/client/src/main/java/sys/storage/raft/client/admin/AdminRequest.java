@@ -169,4 +169,20 @@ public sealed interface AdminRequest {
       voters = List.copyOf(voters);
     }
   }
+
+  /**
+   * Gives the user root a password and the role root, and enables authentication.
+   *
+   * @param password 1 to 72 bytes of UTF-8
+   * @param version any client can read it in the member's status, so do not derive it from the
+   *     password
+   */
+  record SetRootPassword(UUID clusterId, long operatorEpoch, String password, String version)
+      implements AdminRequest {
+
+    @Override
+    public String toString() {
+      return "SetRootPassword[version=" + version + "]";
+    }
+  }
 }

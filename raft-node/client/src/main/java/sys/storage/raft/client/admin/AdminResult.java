@@ -55,4 +55,8 @@ public sealed interface AdminResult {
   /** The response to {@code primary-access}, {@code follow} and {@code promote}. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   record Standby(boolean alreadyDone, StandbyStatus status) implements AdminResult {}
+
+  /** The response to {@code root-password}. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  record RootPasswordSet(boolean alreadyDone) implements AdminResult {}
 }

@@ -44,6 +44,7 @@ import sys.storage.raft.client.Member;
  *     not part of {@code peers}, where earlier releases refuse unknown fields
  * @param stateBytes the memory that the data takes; absent if the member has not loaded any, or its
  *     release is 0.3.0 or earlier
+ * @param auth absent if the member's release cannot require authentication
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -79,7 +80,8 @@ public record NodeStatus(
     Optional<String> fileProblem,
     Optional<String> limitProblem,
     Optional<List<TransferStatus>> transfers,
-    Optional<Long> stateBytes) {
+    Optional<Long> stateBytes,
+    Optional<Auth> auth) {
 
   /** Creates the status of a member that fits the limits of its cgroup. */
   public NodeStatus(
@@ -138,6 +140,7 @@ public record NodeStatus(
         fileProblem,
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -172,7 +175,8 @@ public record NodeStatus(
         fileProblem,
         problem,
         transfers,
-        stateBytes);
+        stateBytes,
+        auth);
   }
 
   /**
@@ -266,7 +270,8 @@ public record NodeStatus(
         fileProblem,
         limitProblem,
         transfers,
-        stateBytes);
+        stateBytes,
+        auth);
   }
 
   /**
@@ -357,7 +362,8 @@ public record NodeStatus(
         fileProblem,
         limitProblem,
         transfers,
-        stateBytes);
+        stateBytes,
+        auth);
   }
 
   /**
@@ -446,7 +452,8 @@ public record NodeStatus(
         fileProblem,
         limitProblem,
         transfers,
-        stateBytes);
+        stateBytes,
+        auth);
   }
 
   /**
@@ -583,7 +590,8 @@ public record NodeStatus(
         fileProblem,
         limitProblem,
         sent.isEmpty() ? Optional.empty() : Optional.of(List.copyOf(sent)),
-        stateBytes);
+        stateBytes,
+        auth);
   }
 
   /** Returns this status with the memory that the data takes. */
@@ -617,7 +625,43 @@ public record NodeStatus(
         fileProblem,
         limitProblem,
         transfers,
-        Optional.of(bytes));
+        Optional.of(bytes),
+        auth);
+  }
+
+  /** Returns this status with the state of authentication. */
+  public NodeStatus withAuth(Optional<Auth> other) {
+    return new NodeStatus(
+        member,
+        state,
+        clusterId,
+        role,
+        term,
+        leader,
+        configuration,
+        operatorEpoch,
+        commitIndex,
+        appliedIndex,
+        durableIndex,
+        lastIndex,
+        lastTerm,
+        snapshotIndex,
+        revision,
+        peers,
+        mode,
+        violations,
+        featureLevel,
+        full,
+        tls,
+        copy,
+        standby,
+        archive,
+        portProblem,
+        fileProblem,
+        limitProblem,
+        transfers,
+        stateBytes,
+        other);
   }
 
   /** Returns the snapshot that this leader is sending to a member, if any. */
@@ -690,6 +734,17 @@ public record NodeStatus(
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Archive(String archiver, String until, long delayMillis) {}
+
+  /**
+   * The state of authentication on a member.
+   *
+   * @param required whether the member refuses clients while authentication is disabled
+   * @param rootPasswordVersion the version in the last {@code root-password} call to this process,
+   *     for as long as root can log in with that password
+   */
+  @JsonInclude(JsonInclude.Include.NON_ABSENT)
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Auth(boolean required, boolean enabled, Optional<String> rootPasswordVersion) {}
 
   public boolean isLeader() {
     return role.equals(LEADER);

@@ -30,6 +30,7 @@ public final class MemberStatusBuilder {
   private final Supplier<Optional<NodeStatus.Tls>> tls;
   private final Supplier<StandbyStatus> standby;
   private final Supplier<Optional<NodeStatus.Archive>> archive;
+  private final Supplier<Optional<NodeStatus.Auth>> auth;
   private final Supplier<Optional<String>> portProblem;
   private final Supplier<Optional<String>> fileProblem;
   private final Supplier<Optional<String>> limitProblem;
@@ -49,6 +50,7 @@ public final class MemberStatusBuilder {
         Optional::empty,
         Optional::empty,
         Optional::empty,
+        Optional::empty,
         Optional::empty);
   }
 
@@ -64,6 +66,7 @@ public final class MemberStatusBuilder {
       Supplier<Optional<NodeStatus.Tls>> tls,
       Supplier<StandbyStatus> standby,
       Supplier<Optional<NodeStatus.Archive>> archive,
+      Supplier<Optional<NodeStatus.Auth>> auth,
       Supplier<Optional<String>> portProblem,
       Supplier<Optional<String>> fileProblem,
       Supplier<Optional<String>> limitProblem) {
@@ -73,6 +76,7 @@ public final class MemberStatusBuilder {
     this.tls = tls;
     this.standby = standby;
     this.archive = archive;
+    this.auth = auth;
     this.portProblem = portProblem;
     this.fileProblem = fileProblem;
     this.limitProblem = limitProblem;
@@ -90,6 +94,7 @@ public final class MemberStatusBuilder {
 
   private NodeStatus withProblems(NodeStatus status) {
     return status
+        .withAuth(auth.get())
         .withProblems(portProblem.get(), fileProblem.get())
         .withLimitProblem(limitProblem.get());
   }

@@ -91,6 +91,8 @@ public record StoredLeases(ReadableState state) implements Lessor.Leases {
         EtcdCommand.encode(
             EtcdCommand.Kind.LEASE_REVOKE, LeaseRevokeRequest.newBuilder().setID(id).build());
     return leader.executeForCluster(
-        state.rights().areChecked() ? CommandWithCaller.encode(Caller.CLUSTER, command) : command);
+        state.rights().accounts().enabled()
+            ? CommandWithCaller.encode(Caller.CLUSTER, command)
+            : command);
   }
 }

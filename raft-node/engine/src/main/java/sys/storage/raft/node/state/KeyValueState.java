@@ -82,6 +82,8 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
 
   private volatile Summary summary;
 
+  private volatile boolean authRequired;
+
   /** What is read without the lock. All components describe the state after the same entry. */
   private record Summary(
       long appliedIndex,
@@ -540,12 +542,18 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
 
   @Override
   public PermissionChecker rights() {
-    return summary.rights();
+    return authRequired ? summary.rights().requiringAuth() : summary.rights();
+  }
+
+  /** Makes {@link #rights} permit clients nothing while authentication is disabled. */
+  public void requireAuth() {
+    authRequired = true;
   }
 
   @Override
   public void requireKeysOfLease(PermissionChecker.Use use, Caller caller, long id)
       throws EtcdFailure {
+    rights().requireOpen();
     lock.lockRead();
     try {
       keyspace.rights().requireAll(use, caller, from -> keyspace.leases().firstKey(id, from));

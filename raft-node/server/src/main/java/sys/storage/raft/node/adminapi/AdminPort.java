@@ -36,6 +36,7 @@ public final class AdminPort implements Drainable, AutoCloseable {
       BackupRoutes backups,
       LogRoutes log,
       ClusterRoleRoutes roles,
+      RootAccount root,
       FaultRoutes faults,
       Map<String, Supplier<Object>> reports,
       MemoryAccount account,
@@ -56,6 +57,8 @@ public final class AdminPort implements Drainable, AutoCloseable {
               backups.addTo(config.routes);
               log.addTo(config.routes);
               roles.addTo(config.routes);
+              new RootPasswordRoute(administration.maintenance().access(), root)
+                  .addTo(config.routes);
               faults.addTo(config.routes);
               reports.forEach(
                   (path, report) ->

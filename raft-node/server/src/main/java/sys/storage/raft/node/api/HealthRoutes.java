@@ -16,6 +16,7 @@ import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.page.LogEntrySummary;
 import sys.storage.raft.node.page.MemberFeed;
+import sys.storage.raft.node.state.auth.PermissionChecker;
 
 /**
  * Serves the health checks {@code /health}, {@code /health/live} and {@code /health/ready}, and the
@@ -76,7 +77,15 @@ final class HealthRoutes {
   }
 
   Optional<String> readinessProblem() {
-    return problemOfLife().or(this::problemOfService).or(this::problemOfPorts);
+    return problemOfLife().or(this::problemOfService).or(this::problemOfPorts).or(this::closed);
+  }
+
+  private Optional<String> closed() {
+    return member
+        .status()
+        .auth()
+        .filter(auth -> auth.required() && !auth.enabled())
+        .map(_ -> PermissionChecker.CLOSED);
   }
 
   /** A port that is taken does not fail the liveness check, because a restart would not free it. */

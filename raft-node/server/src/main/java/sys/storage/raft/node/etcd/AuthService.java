@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.security.SecureRandom;
 import java.util.List;
@@ -113,6 +114,16 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
   @Override
   public void authDisable(AuthDisableRequest request, StreamObserver<AuthDisableResponse> out) {
+    // The commands that follow this one in the log would be executed without any check.
+    if (state.rights().isAuthRequired()) {
+      out.onError(
+          Status.FAILED_PRECONDITION
+              .withDescription(
+                  "etcdserver: this member requires authentication: first remove spec.auth, or"
+                      + " --require-auth")
+              .asRuntimeException());
+      return;
+    }
     change(
         AuthGrpc.getAuthDisableMethod(),
         Kind.AUTH_DISABLE,

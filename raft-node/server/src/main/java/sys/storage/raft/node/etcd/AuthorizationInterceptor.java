@@ -8,6 +8,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
+import java.util.Objects;
 import java.util.Set;
 import sys.storage.raft.etcd.api.AuthGrpc;
 import sys.storage.raft.etcd.api.ClusterGrpc;
@@ -17,6 +18,7 @@ import sys.storage.raft.etcd.api.LeaseGrpc;
 import sys.storage.raft.etcd.api.LockGrpc;
 import sys.storage.raft.etcd.api.MaintenanceGrpc;
 import sys.storage.raft.etcd.api.WatchGrpc;
+import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.read.ReadableRights;
 
@@ -56,16 +58,26 @@ final class AuthorizationInterceptor implements ServerInterceptor {
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+    if (state.rights().isClosed()
+        && !OPEN.contains(String.valueOf(call.getMethodDescriptor().getServiceName()))) {
+      // Go's client would take "authentication is not enabled" as leave to go on without a login.
+      return refuse(call, EtcdErrors.notHere("etcdserver: " + PermissionChecker.CLOSED));
+    }
     try {
       if (state.rights().areChecked()) {
         check(call.getMethodDescriptor());
       }
       return next.startCall(call, headers);
     } catch (EtcdFailure refused) {
-      StatusRuntimeException refusal = EtcdErrors.of(refused);
-      call.close(refusal.getStatus(), new Metadata());
-      return new ServerCall.Listener<>() {};
+      return refuse(call, EtcdErrors.of(refused));
     }
+  }
+
+  private static <Q> ServerCall.Listener<Q> refuse(
+      ServerCall<Q, ?> call, StatusRuntimeException refusal) {
+    call.close(
+        refusal.getStatus(), Objects.requireNonNullElseGet(refusal.getTrailers(), Metadata::new));
+    return new ServerCall.Listener<>() {};
   }
 
   private void check(MethodDescriptor<?, ?> method) throws EtcdFailure {

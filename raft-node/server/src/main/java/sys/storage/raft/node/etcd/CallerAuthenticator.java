@@ -13,7 +13,6 @@ import sys.storage.raft.node.rpc.ApiCall;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.Tokens;
 import sys.storage.raft.node.state.command.Caller;
-import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 import sys.storage.raft.node.state.read.ReadableRights;
@@ -129,8 +128,8 @@ final class CallerAuthenticator implements ServerInterceptor {
    * Adds the caller to a command if authentication is enabled, so that the state machine can check
    * the caller's permissions.
    */
-  byte[] named(Caller caller, byte[] command) {
-    return state.rights().areChecked() ? CommandWithCaller.encode(caller, command) : command;
+  byte[] named(Caller caller, byte[] command) throws EtcdFailure {
+    return state.rights().named(caller, command);
   }
 
   /** Issues a token for a user who has just authenticated. */

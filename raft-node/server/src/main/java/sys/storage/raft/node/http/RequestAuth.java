@@ -23,7 +23,6 @@ import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.auth.Tokens;
 import sys.storage.raft.node.state.command.Caller;
-import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.read.ReadableRights;
@@ -59,8 +58,17 @@ public final class RequestAuth {
         });
   }
 
+  /** Sends a client away while this member waits for authentication to be enabled. */
+  public void requireOpen() {
+    if (state.rights().isClosed()) {
+      // Clients of all releases answer this problem by trying another member.
+      throw ProblemException.noLeader(PermissionChecker.CLOSED);
+    }
+  }
+
   /** Requires an authenticated user, with any permissions, if authentication is enabled. */
   public void requireUser(Context ctx) {
+    requireOpen();
     PermissionChecker rights = state.rights();
     if (rights.areChecked()) {
       try {
@@ -236,7 +244,7 @@ public final class RequestAuth {
       return command;
     }
     try {
-      return CommandWithCaller.encode(caller(ctx), command);
+      return state.rights().named(caller(ctx), command);
     } catch (EtcdFailure refused) {
       throw problem(ctx, refused);
     }

@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.admin.FeatureLevelUpgrader;
 import sys.storage.raft.node.adminapi.PeerAdminClient;
+import sys.storage.raft.node.adminapi.RootAccount;
 import sys.storage.raft.node.clock.ClockProbe;
 import sys.storage.raft.node.directory.DataDirectory;
 import sys.storage.raft.node.export.ArchiveSource;
@@ -77,6 +78,7 @@ final class Engine implements AutoCloseable {
   final TokenExchange tokenUses;
   final Store store;
   final StandbyLink standby;
+  final RootAccount root;
   final SafetyViolations violations = new SafetyViolations();
   final ArchiveSource archive = new ArchiveSource();
   private final KeyValueState state;
@@ -104,6 +106,9 @@ final class Engine implements AutoCloseable {
             standbyFiles,
             HistoryPins.Limits.of(options.stateBytes()),
             MemoryLimit.retention(retention, options.stateBytes()));
+    if (settings.requireAuth) {
+      state.requireAuth();
+    }
     metrics = new NodeMetrics(node, state, options.safetyMode());
     account = MemoryAccount.ofThisProcess(directory.root());
     peerSecret =
@@ -144,6 +149,7 @@ final class Engine implements AutoCloseable {
             Scheduler.SYSTEM,
             account);
     answering.complete(store);
+    root = new RootAccount(state, store);
     standby =
         new StandbyLink(
             new MemberClusterAccess(node, state, store, levels::areSupported, options.stateBytes()),

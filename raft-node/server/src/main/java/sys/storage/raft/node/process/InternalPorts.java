@@ -46,6 +46,7 @@ record InternalPorts(HttpPort peer, AdminPort admin, PeerSecretRequirement peerS
             new BackupRoutes(engine.node, engine.store),
             new LogRoutes(engine.node, engine.store, engine.archive),
             new ClusterRoleRoutes(administration, engine.standby, engine.standbyFiles),
+            engine.root,
             new FaultRoutes(
                 engine.faults.map(
                     injected ->

@@ -105,6 +105,7 @@ public final class NodeProcess implements AutoCloseable {
             credentials::tlsStatus,
             engine.standby::status,
             engine.archive::status,
+            () -> Optional.of(engine.root.status()),
             etcdBinding::problem,
             credentials::fileProblem,
             ProcessSizing::problem);

@@ -244,6 +244,17 @@ public final class NodeSettings {
   public boolean readReplica;
 
   @Option(
+      names = "--require-auth",
+      paramLabel = "BOOLEAN",
+      arity = "1",
+      defaultValue = "${env:RAFT_REQUIRE_AUTH:-false}",
+      converter = Spellings.OfBoolean.class,
+      description =
+          "Serve no client until authentication is enabled, which POST /admin/root-password does."
+              + " RAFT_REQUIRE_AUTH; default false.")
+  public boolean requireAuth;
+
+  @Option(
       names = "--fault-injection",
       paramLabel = "BOOLEAN",
       arity = "1",

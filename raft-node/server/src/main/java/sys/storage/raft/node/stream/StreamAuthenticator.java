@@ -5,7 +5,6 @@ import com.google.protobuf.UnsafeByteOperations;
 import java.util.Optional;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Caller;
-import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.read.ReadableRights;
@@ -95,7 +94,7 @@ final class StreamAuthenticator {
 
   /** Adds the user to a command if authentication is enabled. */
   byte[] named(byte[] command) throws EtcdFailure {
-    return state.rights().areChecked() ? CommandWithCaller.encode(caller(), command) : command;
+    return state.rights().areChecked() ? state.rights().named(caller(), command) : command;
   }
 
   /** Returns why the user may not read a key, or empty if the read is allowed. */

@@ -89,6 +89,7 @@ public final class StreamRoute implements Drainable {
           StreamAuthenticator user;
           try {
             gate.pass();
+            users.requireOpen();
             user = new StreamAuthenticator(state, login(request));
           } catch (ProblemException starting) {
             response.sendError(starting.problem().status(), starting.problem().detail());

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.state.auth;
 
+import com.google.common.base.Suppliers;
 import com.google.protobuf.ByteString;
 import java.util.Arrays;
 import java.util.List;
@@ -7,8 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import sys.storage.raft.etcd.api.Permission;
 import sys.storage.raft.node.state.command.Caller;
+import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 
@@ -23,6 +26,11 @@ public final class PermissionChecker {
    */
   public static final PermissionChecker OF_ALL = new PermissionChecker(Accounts.NONE);
 
+  /** What a {@linkplain #isClosed closed} member tells clients and probes. */
+  public static final String CLOSED =
+      "this member serves no client until authentication is enabled: retry, or have root's"
+          + " password set";
+
   /** How a command uses a key. */
   public enum Use {
     READ,
@@ -30,6 +38,11 @@ public final class PermissionChecker {
   }
 
   private final Accounts accounts;
+
+  private final boolean authRequired;
+
+  /** Always the same object, because streams detect a change of the accounts by identity. */
+  private final Supplier<PermissionChecker> requiringAuth;
 
   /** Computed once, because the state publishes its hash after each entry. */
   private final int hash;
@@ -45,17 +58,57 @@ public final class PermissionChecker {
   }
 
   public PermissionChecker(Accounts accounts) {
+    this(accounts, accounts.equals(Accounts.NONE) ? 0 : Arrays.hashCode(accounts.encode()), false);
+  }
+
+  private PermissionChecker(Accounts accounts, int hash, boolean authRequired) {
     this.accounts = accounts;
-    this.hash = accounts.equals(Accounts.NONE) ? 0 : Arrays.hashCode(accounts.encode());
+    this.hash = hash;
+    this.authRequired = authRequired;
+    this.requiringAuth = Suppliers.memoize(() -> new PermissionChecker(accounts, hash, true));
+  }
+
+  /**
+   * Returns a checker that permits clients nothing while authentication is disabled. The execution
+   * of the log must not use it, because members can have different settings.
+   */
+  public PermissionChecker requiringAuth() {
+    return requiringAuth.get();
+  }
+
+  public boolean isAuthRequired() {
+    return authRequired;
+  }
+
+  /** Whether this member refuses all clients, because it waits for authentication. */
+  public boolean isClosed() {
+    return authRequired && !accounts.enabled();
+  }
+
+  /** Requires that this member is not {@linkplain #isClosed closed}. */
+  public void requireOpen() throws EtcdFailure {
+    if (isClosed()) {
+      throw new EtcdFailure(Reason.PERMISSION_DENIED);
+    }
+  }
+
+  /**
+   * Adds the caller to a client's command, so that its execution can check the permissions.
+   *
+   * @throws EtcdFailure if this member is closed, because the execution would then check nothing
+   */
+  public byte[] named(Caller caller, byte[] command) throws EtcdFailure {
+    requireOpen();
+    return areChecked() ? CommandWithCaller.encode(caller, command) : command;
   }
 
   public Accounts accounts() {
     return accounts;
   }
 
-  /** Whether authentication is enabled. */
+  /** Whether authentication is enabled or required. */
   public boolean areChecked() {
-    return accounts.enabled();
+    return accounts.enabled() || authRequired;
   }
 
   /** Returns a hash of the accounts, or 0 for {@link Accounts#NONE}. */
@@ -64,6 +117,7 @@ public final class PermissionChecker {
   }
 
   private User user(Caller caller, Reason whenMissing) throws EtcdFailure {
+    requireOpen();
     if (caller.user().isEmpty()) {
       throw new EtcdFailure(Reason.USER_EMPTY);
     }
@@ -78,7 +132,7 @@ public final class PermissionChecker {
   }
 
   private boolean mayDoAll(Caller caller) {
-    return !accounts.enabled() || caller.equals(Caller.CLUSTER);
+    return !areChecked() || caller.equals(Caller.CLUSTER);
   }
 
   /** Requires an authenticated user, regardless of the user's permissions. */

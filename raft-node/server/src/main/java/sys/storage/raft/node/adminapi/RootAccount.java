@@ -1,0 +1,148 @@
+package sys.storage.raft.node.adminapi;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Optional;
+import sys.storage.raft.client.Problem;
+import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.settings.FeatureLevel;
+import sys.storage.raft.etcd.api.AuthEnableRequest;
+import sys.storage.raft.etcd.api.AuthUserAddRequest;
+import sys.storage.raft.etcd.api.AuthUserChangePasswordRequest;
+import sys.storage.raft.etcd.api.AuthUserDeleteRequest;
+import sys.storage.raft.etcd.api.AuthUserGrantRoleRequest;
+import sys.storage.raft.node.admin.AdminErrorMapper;
+import sys.storage.raft.node.member.CommandResult;
+import sys.storage.raft.node.member.RetryableRefusal;
+import sys.storage.raft.node.problem.ProblemException;
+import sys.storage.raft.node.state.auth.Accounts;
+import sys.storage.raft.node.state.auth.PasswordHashes;
+import sys.storage.raft.node.state.auth.PermissionChecker;
+import sys.storage.raft.node.state.command.Caller;
+import sys.storage.raft.node.state.command.CommandWithCaller;
+import sys.storage.raft.node.state.command.EtcdCommand;
+import sys.storage.raft.node.state.command.EtcdCommand.Kind;
+import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.store.Store;
+
+/**
+ * Sets root's password and enables authentication. It uses the ordinary commands for users, which
+ * earlier releases execute too. A repeated call continues an interrupted one. Thread-safe.
+ */
+public final class RootAccount {
+
+  private static final int TOKEN_KEY_BYTES = 32;
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private final ReadableState state;
+  private final Store store;
+
+  /** Lets the status vouch for a password without bcrypt, for as long as root keeps the hash. */
+  private volatile Optional<Confirmed> confirmed = Optional.empty();
+
+  private record Confirmed(String version, String hash) {}
+
+  public RootAccount(ReadableState state, Store store) {
+    this.state = state;
+    this.store = store;
+  }
+
+  /** Never blocks. */
+  public NodeStatus.Auth status() {
+    PermissionChecker rights = state.rights();
+    Accounts accounts = rights.accounts();
+    return new NodeStatus.Auth(
+        rights.isAuthRequired(),
+        accounts.enabled(),
+        confirmed
+            .filter(_ -> accounts.enabled())
+            .filter(it -> accounts.passwordHash(Accounts.ROOT).equals(Optional.of(it.hash())))
+            .map(Confirmed::version));
+  }
+
+  /** Returns whether anything had to change. Blocks. */
+  synchronized boolean set(String password, String version) throws InterruptedException {
+    if (!store.isCurrent()) {
+      throw ProblemException.noLeader("no majority has confirmed the leader: repeat the call");
+    }
+    if (!FeatureLevel.USERS.isActiveAt(state.featureLevel())) {
+      throw notYet("the cluster's feature level has no users yet: upgrade all members");
+    }
+    Accounts before = state.rights().accounts();
+    // A new hash of the same password would end root's tokens and watches.
+    Optional<String> kept =
+        before
+            .passwordHash(Accounts.ROOT)
+            .filter(it -> PasswordHashes.isWellFormed(it) && PasswordHashes.matches(it, password));
+    String hash = kept.orElseGet(() -> PasswordHashes.of(password));
+    if (kept.isEmpty()) {
+      setHash(before, hash);
+    }
+    if (!before.enabled()) {
+      enable();
+    }
+    confirmed = Optional.of(new Confirmed(version, hash));
+    return kept.isEmpty() || !before.enabled();
+  }
+
+  private void setHash(Accounts before, String hash) {
+    if (before.passwordHash(Accounts.ROOT).isPresent()) {
+      execute(
+          Kind.USER_CHANGE_PASSWORD,
+          AuthUserChangePasswordRequest.newBuilder()
+              .setName(Accounts.ROOT)
+              .setHashedPassword(hash)
+              .build());
+      return;
+    }
+    // As in etcd, a user without a password can get one only by being created again.
+    if (before.users().containsKey(Accounts.ROOT)) {
+      if (before.enabled()) {
+        throw ProblemException.forbidden(
+            Problem.FORBIDDEN,
+            "root was created with --no-password, and can get one only while authentication is"
+                + " disabled: remove spec.auth, run etcdctl auth disable, and add spec.auth again");
+      }
+      execute(Kind.USER_DELETE, AuthUserDeleteRequest.newBuilder().setName(Accounts.ROOT).build());
+    }
+    execute(
+        Kind.USER_ADD,
+        AuthUserAddRequest.newBuilder().setName(Accounts.ROOT).setHashedPassword(hash).build());
+  }
+
+  private void enable() {
+    execute(
+        Kind.USER_GRANT_ROLE,
+        AuthUserGrantRoleRequest.newBuilder()
+            .setUser(Accounts.ROOT)
+            .setRole(Accounts.ROOT)
+            .build());
+    byte[] key = new byte[TOKEN_KEY_BYTES];
+    new SecureRandom().nextBytes(key);
+    execute(
+        Kind.AUTH_ENABLE,
+        AuthEnableRequest.newBuilder().setTokenKey(ByteString.copyFrom(key)).build());
+  }
+
+  private void execute(Kind kind, MessageLite request) {
+    byte[] command = CommandWithCaller.encode(Caller.CLUSTER, EtcdCommand.encode(kind, request));
+    switch (AdminErrorMapper.await(store.execute(command, Store.WhenBehind.FAIL), TIMEOUT)) {
+      case CommandResult.Executed executed -> {
+        try {
+          var _ = EtcdCommand.responseAt(executed.reply());
+        } catch (EtcdFailure refused) {
+          throw notYet(refused.reason().text() + ": repeat the call");
+        }
+      }
+      case CommandResult.Unknown(String why) -> throw ProblemException.outcomeUnknown(why);
+      case RetryableRefusal refusal -> throw notYet(refusal.text());
+    }
+  }
+
+  private static ProblemException notYet(String detail) {
+    return ProblemException.conflict(Problem.NOT_YET, detail);
+  }
+}
