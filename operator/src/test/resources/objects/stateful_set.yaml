@@ -3,7 +3,8 @@ apiVersion: "apps/v1"
 kind: "StatefulSet"
 metadata:
   annotations:
-    storage.sys/digest: "20a44d6b906d26f0"
+    storage.sys/digest: "27553679d3cc3735"
+    storage.sys/pod-restart-wish: "676ccb9789d2cfcd"
     storage.sys/pod-template-wish: "b85bdf27dfef88f2"
     storage.sys/raftcluster-generation: "1"
   labels:
@@ -177,6 +178,11 @@ spec:
   - apiVersion: "v1"
     kind: "PersistentVolumeClaim"
     metadata:
+      annotations:
+        argocd.argoproj.io/compare-options: "IgnoreExtraneous"
+        argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
+        helm.sh/resource-policy: "keep"
+        kustomize.toolkit.fluxcd.io/prune: "disabled"
       labels:
         app: "raft-kv"
         app.kubernetes.io/name: "raft-node"

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.MicroTime;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -39,6 +40,7 @@ import sys.storage.raftcluster.operator.workload.Labels;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 import sys.storage.raftcluster.operator.workload.Names;
 import sys.storage.raftcluster.operator.workload.Ownership;
+import sys.storage.raftcluster.operator.workload.PodMetadata;
 
 /** Writes to a Kubernetes API server. */
 public final class ApiServerWrites implements KubernetesWrites {
@@ -87,14 +89,7 @@ public final class ApiServerWrites implements KubernetesWrites {
       int replicas,
       DisruptionBudget budget,
       Optional<String> version) {
-    Optional<StatefulSet> set =
-        Optional.ofNullable(
-            client
-                .apps()
-                .statefulSets()
-                .inNamespace(cluster.getMetadata().getNamespace())
-                .withName(cluster.getMetadata().getName())
-                .get());
+    Optional<StatefulSet> set = statefulSet(cluster);
     boolean hasPods =
         managedObject == ManagedObject.STATEFUL_SET || managedObject == ManagedObject.READ_REPLICAS;
     var objects = new DesiredObjects(cluster, set, hasPods && givesCertificates(cluster));
@@ -123,6 +118,16 @@ public final class ApiServerWrites implements KubernetesWrites {
       // Orphan the dependents, so that the next StatefulSet adopts the running pods.
       delete(wanted, version.get(), "Orphan");
     }
+  }
+
+  private Optional<StatefulSet> statefulSet(RaftCluster cluster) {
+    return Optional.ofNullable(
+        client
+            .apps()
+            .statefulSets()
+            .inNamespace(cluster.getMetadata().getNamespace())
+            .withName(cluster.getMetadata().getName())
+            .get());
   }
 
   private void requireVersion(HasMetadata wanted, Optional<String> version) {
@@ -296,7 +301,7 @@ public final class ApiServerWrites implements KubernetesWrites {
         .withName(name)
         .patch(
             PatchContext.of(PatchType.JSON_MERGE),
-            JSON.asJson(Map.of("metadata", ClaimOwner.patch(cluster, claim))));
+            JSON.asJson(Map.of("metadata", ClaimOwner.patch(cluster, statefulSet(cluster), claim))));
   }
 
   @Override
@@ -306,13 +311,16 @@ public final class ApiServerWrites implements KubernetesWrites {
 
   @Override
   public void labelPod(RaftCluster cluster, String name, String version) {
-    var metadata =
-        Map.of(
-            "resourceVersion", version, "labels", Labels.selector(cluster.getMetadata().getName()));
-    client
-        .pods()
-        .inNamespace(cluster.getMetadata().getNamespace())
-        .withName(name)
+    var pods = client.pods().inNamespace(cluster.getMetadata().getNamespace());
+    // The operator's role allows it to list pods, but not to get one.
+    Pod pod =
+        pods.withField("metadata.name", name).list().getItems().stream()
+            .filter(it -> it.getMetadata().getResourceVersion().equals(version))
+            .findFirst()
+            .orElseThrow(
+                () -> new KubernetesClientException("pod %s has changed".formatted(name), CONFLICT, null));
+    Map<String, Object> metadata = PodMetadata.patch(cluster, statefulSet(cluster), pod);
+    pods.withName(name)
         .patch(PatchContext.of(PatchType.JSON_MERGE), JSON.asJson(Map.of("metadata", metadata)));
   }
 

@@ -37,6 +37,7 @@ import sys.storage.raftcluster.operator.workload.Labels;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 import sys.storage.raftcluster.operator.workload.Names;
 import sys.storage.raftcluster.operator.workload.Ownership;
+import sys.storage.raftcluster.operator.workload.PodMetadata;
 
 /**
  * The Kubernetes objects of one cluster, as values.
@@ -115,7 +116,7 @@ public record KubernetesObjects(
             set,
             all,
             taken,
-            unlabelled(names, pods),
+            mislabelled(cluster, names, pieces, all),
             former(cluster, names, pieces, pods, claims, memory),
             CreationFailures.latest(set, pods, events),
             ObservedRollout.of(pieces.values(), claims),
@@ -331,6 +332,22 @@ public record KubernetesObjects(
     return result;
   }
 
+  private static Map<String, String> mislabelled(
+      RaftCluster cluster, Names names, Map<ManagedObject, HasMetadata> pieces, Collection<Pod> all) {
+    Optional<StatefulSet> set = statefulSet(pieces, ManagedObject.STATEFUL_SET);
+    Optional<StatefulSet> readSet = statefulSet(pieces, ManagedObject.READ_REPLICAS);
+    List<Pod> own =
+        all.stream()
+            .filter(pod -> !pod.isMarkedForDeletion())
+            .filter(pod -> ownedBy(pod, set) || ownedBy(pod, readSet))
+            .toList();
+    var result = new TreeMap<>(unlabelled(names, all));
+    for (Pod pod : PodMetadata.outdated(cluster, set, own)) {
+      result.put(pod.getMetadata().getName(), pod.getMetadata().getResourceVersion());
+    }
+    return result;
+  }
+
   /** Finds pods that lost their label, which the StatefulSet then disowns and cannot recreate. */
   private static Map<String, String> unlabelled(Names names, Collection<Pod> pods) {
     return pods.stream()
@@ -404,7 +421,7 @@ public record KubernetesObjects(
               ClaimOwner.isInherited(cluster, claim),
               size == null ? Long.MAX_VALUE : size.getNumericalAmount().longValue(),
               claim.getStatus() != null && "Lost".equals(claim.getStatus().getPhase()),
-              ClaimOwner.isAsWanted(cluster, claim),
+              ClaimOwner.isAsWanted(cluster, set, claim),
               claim.getStatus() != null && "Bound".equals(claim.getStatus().getPhase()),
               isHeld(claim, names.pod(ordinal.getAsInt()), pods),
               ClaimOwner.isCollected(claim),

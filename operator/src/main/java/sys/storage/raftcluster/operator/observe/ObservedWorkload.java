@@ -22,7 +22,8 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  * @param givenUp the objects that also differ, but whose repair is paused
  * @param taken foreign objects that occupy names that the cluster needs
  * @param unlabelled the pods that use the cluster's claims but have lost the label by which the
- *     operator finds them, with their versions
+ *     operator finds them, and those whose labels or annotations are not as in the spec, with their
+ *     versions
  * @param former the kinds and names of objects that belong to a deleted RaftCluster of the same
  *     name and have not been removed yet
  * @param adminSecrets the secrets for the members' admin API

@@ -146,7 +146,8 @@ public sealed interface Action {
   record OwnClaim(String claim, String version) implements Action {}
 
   /**
-   * Restores the label by which the StatefulSet and the Services select a pod.
+   * Restores the label by which the StatefulSet and the Services select a pod, and gives the pod
+   * the labels and annotations of the spec.
    *
    * @param version the pod is changed only if it still has this resource version
    */

@@ -40,7 +40,11 @@ public final class Planner {
   /** What to do next if the cluster is not paused, or what a pause holds back. */
   public static Action unpaused(DesiredState desired, Observation seen, Instant now) {
     return ObjectRules.next(desired, seen, now)
-        .or(() -> PodRules.next(desired, seen))
+        .orElseGet(() -> PodRules.labelWhileIdle(seen, members(desired, seen, now)));
+  }
+
+  private static Action members(DesiredState desired, Observation seen, Instant now) {
+    return PodRules.next(desired, seen)
         .or(() -> QuorumRules.startOrStop(desired, seen))
         .orElseGet(
             () ->

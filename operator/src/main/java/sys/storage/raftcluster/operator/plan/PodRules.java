@@ -2,6 +2,7 @@ package sys.storage.raftcluster.operator.plan;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 
@@ -29,8 +30,28 @@ final class PodRules {
         .or(() -> CopiedVolumes.renewPods(seen));
   }
 
+  /** Restores the selector label of a pod that its StatefulSet has disowned. */
   private static Optional<Action> unlabelledPods(Observation seen) {
+    return label(
+        seen,
+        name ->
+            seen.pods().values().stream().noneMatch(pod -> pod.name().equals(name))
+                && seen.readReplicas().stream().noneMatch(it -> it.pod().name().equals(name)));
+  }
+
+  /**
+   * Gives a pod the labels of the spec instead of waiting. That needs no leader, because a network
+   * policy may require the labels. It delays no other action, because the patch may be refused.
+   */
+  static Action labelWhileIdle(Observation seen, Action planned) {
+    return planned instanceof Action.Hold || planned instanceof Action.Settled
+        ? label(seen, _ -> true).orElse(planned)
+        : planned;
+  }
+
+  private static Optional<Action> label(Observation seen, Predicate<String> which) {
     return seen.workload().unlabelled().entrySet().stream()
+        .filter(pod -> which.test(pod.getKey()))
         .min(Map.Entry.comparingByKey())
         .map(pod -> new Action.LabelPod(pod.getKey(), pod.getValue()));
   }

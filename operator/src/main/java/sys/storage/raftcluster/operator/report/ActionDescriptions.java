@@ -87,7 +87,7 @@ public final class ActionDescriptions {
           "mark claim %s as part of the RaftCluster, and exempt it from garbage collection"
               .formatted(claim);
       case Action.LabelPod(String pod, String _) ->
-          "restore the selector label of pod %s".formatted(pod);
+          "update the labels and annotations of pod %s".formatted(pod);
       case Action.Bootstrap(Action.Addressee node, var _) ->
           "bootstrap the cluster with %s as its only voter".formatted(node.pod());
       case Action.Restore(Action.Addressee node, var _) ->

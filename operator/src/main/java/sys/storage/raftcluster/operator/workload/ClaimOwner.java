@@ -1,13 +1,13 @@
 package sys.storage.raftcluster.operator.workload;
 
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import sys.storage.raftcluster.api.RaftCluster;
 
 /**
@@ -52,40 +52,17 @@ public final class ClaimOwner {
   }
 
   /** Whether a claim has the owners, labels and annotations that its RaftCluster requires. */
-  public static boolean isAsWanted(RaftCluster cluster, PersistentVolumeClaim claim) {
-    ObjectMeta metadata = claim.getMetadata();
-    return !isCollected(claim)
-        && !metadata.getLabels().containsKey(Labels.INSTANCE)
-        && metadata.getLabels().entrySet().containsAll(labels(cluster).entrySet())
-        && metadata.getAnnotations().entrySet().containsAll(annotations(cluster).entrySet());
+  public static boolean isAsWanted(
+      RaftCluster cluster, Optional<StatefulSet> set, PersistentVolumeClaim claim) {
+    return !isCollected(claim) && ClaimMetadata.changes(cluster, set, claim).isEmpty();
   }
 
   /** Returns the merge patch that gives the claim's metadata the desired state. */
-  public static Map<String, Object> patch(RaftCluster cluster, PersistentVolumeClaim claim) {
-    var labels = new HashMap<String, @Nullable String>(labels(cluster));
-    labels.put(Labels.INSTANCE, null); // In a merge patch, null removes.
-    return Map.of(
-        "resourceVersion",
-        claim.getMetadata().getResourceVersion(),
-        "ownerReferences",
-        otherOwners(claim),
-        "labels",
-        labels,
-        "annotations",
-        annotations(cluster));
-  }
-
-  private static Map<String, String> labels(RaftCluster cluster) {
-    var labels = new HashMap<>(cluster.getSpec().labels());
-    labels.keySet().remove(Labels.INSTANCE);
-    labels.putAll(Labels.selector(cluster.getMetadata().getName()));
-    return labels;
-  }
-
-  private static Map<String, String> annotations(RaftCluster cluster) {
-    var annotations = new HashMap<>(cluster.getSpec().annotations());
-    annotations.put(MARK, cluster.getMetadata().getUid());
-    return annotations;
+  public static Map<String, Object> patch(
+      RaftCluster cluster, Optional<StatefulSet> set, PersistentVolumeClaim claim) {
+    var patch = new HashMap<>(ClaimMetadata.changes(cluster, set, claim).toMergePatch());
+    patch.put("ownerReferences", otherOwners(claim));
+    return patch;
   }
 
   private static List<OwnerReference> otherOwners(PersistentVolumeClaim claim) {

@@ -69,8 +69,7 @@ public final class ClaimTemplates {
 
   private static PersistentVolumeClaim first(RaftCluster cluster) {
     RaftClusterSpec spec = cluster.getSpec();
-    var labels = new LinkedHashMap<>(spec.labels());
-    labels.remove(Labels.INSTANCE);
+    var labels = new LinkedHashMap<>(ClaimMetadata.inherited(spec.labels()));
     labels.putAll(Labels.ofClaim(cluster.getMetadata().getName()));
     return new PersistentVolumeClaimBuilder()
         .withApiVersion("v1")
@@ -78,7 +77,7 @@ public final class ClaimTemplates {
         .withNewMetadata()
         .withName(PodTemplates.DATA)
         .withLabels(labels)
-        .withAnnotations(spec.annotations())
+        .withAnnotations(ClaimMetadata.templateAnnotations(spec))
         .endMetadata()
         .withSpec(wanted(cluster))
         .build();

@@ -68,9 +68,10 @@ public final class DesiredObjects {
   /** The object as it should be, with its digest. */
   public HasMetadata build(ManagedObject managedObject, int replicas, DisruptionBudget budget) {
     HasMetadata object = plain(managedObject, replicas, budget);
-    String digest = Digest.of(plain(managedObject, 0, DisruptionBudget.NONE));
+    String digest = digest(plain(managedObject, 0, DisruptionBudget.NONE));
     // Sorted, because the written object is compared as text.
     var annotations = new TreeMap<>(cluster.getSpec().annotations());
+    annotations.putAll(object.getMetadata().getAnnotations());
     annotations.put(DIGEST, digest);
     if (managedObject == ManagedObject.STATEFUL_SET) {
       annotations.put(GENERATION, String.valueOf(cluster.getMetadata().getGeneration()));
@@ -78,6 +79,12 @@ public final class DesiredObjects {
     }
     object.getMetadata().setAnnotations(annotations);
     return object;
+  }
+
+  /** Covers the spec's annotations, so that the object is applied again when one is removed. */
+  private String digest(HasMetadata plain) {
+    Map<String, String> annotations = cluster.getSpec().annotations();
+    return annotations.isEmpty() ? Digest.of(plain) : Digest.of(Digest.of(plain) + annotations);
   }
 
   private PinnedPodTemplate rolled() {
@@ -99,7 +106,7 @@ public final class DesiredObjects {
   public Secret secret(String name) {
     Secret secret = plain(name);
     var annotations = new TreeMap<>(cluster.getSpec().annotations());
-    annotations.put(DIGEST, Digest.of(secret));
+    annotations.put(DIGEST, digest(secret));
     secret.getMetadata().setAnnotations(annotations);
     return secret;
   }

@@ -1,7 +1,9 @@
 package sys.storage.raftcluster.operator.workload;
 
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.Map;
 import java.util.Optional;
@@ -13,13 +15,15 @@ import sys.storage.raftcluster.api.RaftCluster;
  * template from the same resource. Writing that template would restart every member of every
  * cluster without a user's request, and the members would restart again when the user sets the new
  * release's image. The template therefore stays unchanged until the user causes a rolling update,
- * which then also applies the new operator's changes to the template.
+ * which then also applies the new operator's changes to the template. It also stays if the user
+ * changes only what {@link PodMetadata} can give to running pods.
  *
  * @param template the template from which new pods are created
  * @param wish the digest of the template that this operator would build
+ * @param restartWish the part of that wish which needs a restart, as a digest
  * @param former the template as text, if it differs from the one that this operator would build
  */
-record PinnedPodTemplate(PodTemplateSpec template, String wish, Optional<String> former) {
+record PinnedPodTemplate(PodTemplateSpec template, String wish, String restartWish, Optional<String> former) {
 
   /**
    * Annotation with the digest of the template that the operator would have built when it last
@@ -28,10 +32,12 @@ record PinnedPodTemplate(PodTemplateSpec template, String wish, Optional<String>
   static final String WISH = "storage.sys/pod-template-wish";
 
   /**
-   * Annotation with the template in use, if another operator release built it. The copy is needed
+   * Annotation with the template in use, if it is not the newest one. The copy is needed
    * because others may modify the StatefulSet's actual template.
    */
   static final String TEMPLATE = "storage.sys/pod-template";
+
+  private static final String RESTART_WISH = "storage.sys/pod-restart-wish";
 
   private static final KubernetesSerialization JSON = new KubernetesSerialization();
 
@@ -39,21 +45,22 @@ record PinnedPodTemplate(PodTemplateSpec template, String wish, Optional<String>
       RaftCluster cluster, Names names, Optional<StatefulSet> existing, boolean tls) {
     PodTemplateSpec newest = PodTemplates.build(cluster, names, tls);
     String wish = Digest.of(newest);
+    String restartWish = PodMetadata.restartDigest(cluster.getSpec(), newest);
     return existing
-        .filter(set -> isWanted(cluster, set, wish))
+        .filter(set -> isWanted(cluster, set, wish) || sparesRestart(cluster, set, restartWish))
         .filter(set -> TlsMount.isIn(set.getSpec().getTemplate().getSpec(), names) == tls)
         .flatMap(set -> former(set, newest, wish))
         .map(
             text ->
                 new PinnedPodTemplate(
-                    JSON.unmarshal(text, PodTemplateSpec.class), wish, Optional.of(text)))
+                    JSON.unmarshal(text, PodTemplateSpec.class), wish, restartWish, Optional.of(text)))
         // Discard a template that was restored from a backup of another namespace.
         .filter(
             former ->
                 PeerNamespaceCheck.elsewhere(
                         former.template().getSpec(), cluster.getMetadata().getNamespace())
                     .isEmpty())
-        .orElseGet(() -> new PinnedPodTemplate(newest, wish, Optional.empty()));
+        .orElseGet(() -> new PinnedPodTemplate(newest, wish, restartWish, Optional.empty()));
   }
 
   /**
@@ -68,9 +75,30 @@ record PinnedPodTemplate(PodTemplateSpec template, String wish, Optional<String>
             .equals(annotations.get(DesiredObjects.GENERATION));
   }
 
+  /**
+   * Whether there are pods, and the user's change needs no restart of them. If there are none, an
+   * admission policy may be refusing them for the very label that the user now adds.
+   */
+  private static boolean sparesRestart(RaftCluster cluster, StatefulSet set, String restartWish) {
+    return Optional.ofNullable(set.getStatus()).map(StatefulSetStatus::getReplicas).orElse(0) > 0
+        && restartWish.equals(set.getMetadata().getAnnotations().get(RESTART_WISH))
+        && !PodMetadata.commandsRestart(cluster.getSpec(), set);
+  }
+
+  /** The metadata of the template in use; empty if that is the newest template. */
+  static Optional<ObjectMeta> pinnedMetadata(StatefulSet set) {
+    return copy(set).map(text -> JSON.unmarshal(text, PodTemplateSpec.class).getMetadata());
+  }
+
+  /** Ignores a copy that someone has overwritten with other text. */
+  private static Optional<String> copy(StatefulSet set) {
+    return Optional.ofNullable(set.getMetadata().getAnnotations().get(TEMPLATE))
+        .filter(text -> text.startsWith("{") && text.endsWith("}"));
+  }
+
   private static Optional<String> former(StatefulSet set, PodTemplateSpec newest, String wish) {
     Map<String, String> annotations = set.getMetadata().getAnnotations();
-    return Optional.ofNullable(annotations.get(TEMPLATE))
+    return copy(set)
         .or(
             () ->
                 wish.equals(annotations.get(WISH)) ? Optional.empty() : applied(set, tree(newest)));
@@ -100,6 +128,7 @@ record PinnedPodTemplate(PodTemplateSpec template, String wish, Optional<String>
   Map<String, String> annotations() {
     var annotations = new TreeMap<String, String>();
     annotations.put(WISH, wish);
+    annotations.put(RESTART_WISH, restartWish);
     former.ifPresent(text -> annotations.put(TEMPLATE, text));
     return annotations;
   }

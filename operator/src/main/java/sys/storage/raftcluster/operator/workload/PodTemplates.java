@@ -45,7 +45,7 @@ final class PodTemplates {
    * The annotation that tells the cluster autoscaler that it may evict the pod despite the pod's
    * local temporary volume.
    */
-  private static final String SCRATCH_VOLUMES =
+  static final String SCRATCH_VOLUMES =
       "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
 
   private static final String ADMIN = "admin-secrets";

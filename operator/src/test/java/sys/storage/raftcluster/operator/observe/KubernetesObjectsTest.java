@@ -312,11 +312,11 @@ class KubernetesObjectsTest {
   void aClaimBelongsToItsRaftClusterByAMarkAndHasNoOwner() {
     PersistentVolumeClaim released = ownedBy("set-of-a");
     released.getMetadata().setLabels(Map.of(Labels.INSTANCE, "demo", "mine", "stays"));
-    assertThat(ClaimOwner.isAsWanted(cluster("a"), released)).isFalse();
+    assertThat(ClaimOwner.isAsWanted(cluster("a"), Optional.empty(), released)).isFalse();
     assertThat(ClaimOwner.isCollected(released)).isTrue();
 
     PersistentVolumeClaim marked = patched(cluster("a"), released);
-    assertThat(ClaimOwner.isAsWanted(cluster("a"), marked)).isTrue();
+    assertThat(ClaimOwner.isAsWanted(cluster("a"), Optional.empty(), marked)).isTrue();
     assertThat(ClaimOwner.isOwned(cluster("a"), marked)).isTrue();
     assertThat(ClaimOwner.isOwned(cluster("b"), marked)).isFalse();
     assertThat(marked.getMetadata().getOwnerReferences()).isEmpty();
@@ -330,7 +330,7 @@ class KubernetesObjectsTest {
   private static PersistentVolumeClaim patched(RaftCluster owner, PersistentVolumeClaim claim) {
     var json = new KubernetesSerialization();
     claim.getMetadata().setResourceVersion("1");
-    Map<String, Object> patch = ClaimOwner.patch(owner, claim);
+    Map<String, Object> patch = ClaimOwner.patch(owner, Optional.empty(), claim);
     var labels = new HashMap<>(claim.getMetadata().getLabels());
     ((Map<?, ?>) requireNonNull(patch.get("labels")))
         .forEach(

@@ -61,7 +61,7 @@ class ServiceRestartTest {
           java) {
         test.awaitThat("both write", () -> etcd.writes.get() > 0 && java.writes.get() > 0);
         List<String> before = podIds(test);
-        test.cluster().patch("{\"spec\":{\"podLabels\":{\"restarted\":\"yes\"}}}");
+        test.cluster().patch("{\"spec\":{\"podAnnotations\":{\"restarted\":\"yes\"}}}");
         test.awaitThat(
             "all members have restarted",
             Duration.ofMinutes(5),

@@ -34,7 +34,7 @@ final class OtherManagersTest {
       labelled.forEach(object -> apply(server, object, "team: shop"));
 
       OperatorApiTest.awaitSilence(cluster);
-      cluster.patch("{\"spec\":{\"podLabels\":{\"tier\":\"storage\"}}}");
+      cluster.patch("{\"spec\":{\"podAnnotations\":{\"tier\":\"storage\"}}}");
       await("the operator's own change is made")
           .until(
               () ->
@@ -46,7 +46,7 @@ final class OtherManagersTest {
                               .getSpec()
                               .getTemplate()
                               .getMetadata()
-                              .getLabels()
+                              .getAnnotations()
                               .get("tier")));
       OperatorApiTest.awaitSilence(cluster);
       assertThat(labelled)
