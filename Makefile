@@ -202,7 +202,7 @@ SEQUENCES ?= 100000
 .PHONY: test-planner
 test-planner: ## test the operator's decisions against a model of Raft and Kubernetes, under every kind of fault: SEQUENCES=n on one node and n on several, PLANNER_SEED=x to repeat
 	@seed=$(or $(PLANNER_SEED),$(SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); echo "test-planner: PLANNER_SEED=$$seed"; \
-	 $(TESTS) --report '^planner: \|^  [a-z].*[0-9]$$' -pl operator -am -Dtest=PlannerModelTest -Djqwik.tries.default=$(SEQUENCES) -Dplanner.seed=$$seed
+	 $(TESTS) --report '^planner: \|^  [a-z].*[0-9]$$' -pl operator -am -Dtest=PlannerModelTest,SyncModelTest -Djqwik.tries.default=$(SEQUENCES) -Dplanner.seed=$$seed
 
 EDITS_SEED ?= $(or $(SEED),$(shell od -An -N4 -tu4 /dev/urandom | tr -d ' '))
 .PHONY: test-edits

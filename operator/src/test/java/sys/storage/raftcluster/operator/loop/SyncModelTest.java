@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import sys.storage.harness.model.Specs;
+import sys.storage.harness.seeds.TestSeed;
 import sys.storage.raftcluster.api.Annotations;
 import sys.storage.raftcluster.operator.model.Run;
 import sys.storage.raftcluster.operator.model.Syncs;
@@ -19,7 +20,10 @@ class SyncModelTest {
 
   @Test
   void aSyncChangesNoOutcome() {
-    LongStream.range(0, 21).forEach(Syncs::compare);
+    long first = Long.getLong("planner.seed", TestSeed.VALUE);
+    // A comparison takes many more passes than a sequence. Seven in a row cover all scenarios.
+    LongStream.range(0, Math.max(21, Long.getLong("jqwik.tries.default", 0) / 20))
+        .forEach(i -> Syncs.compare(first + i));
   }
 
   @Test
