@@ -14,6 +14,7 @@ import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminResult;
+import sys.storage.raft.client.admin.AuthApi;
 import sys.storage.raft.client.admin.StandbyApi;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.RaftCluster;
@@ -158,6 +159,7 @@ public final class ActionExecutor {
                   .commitNew(
                       new AdminRequest.CommitNew(
                           leader.clusterId(), epoch.getAsLong(), leader.configurationIndex())));
+      case Action.SetRootPassword call -> setRootPassword(read, call);
       case Action.StandbyCall call -> standby(read, call);
       case Action.UnsafePeers(Action.Addressee node, var voters, boolean _) ->
           outcome(
@@ -186,6 +188,19 @@ public final class ActionExecutor {
                           members(removed),
                           0)));
     };
+  }
+
+  private Outcome setRootPassword(ObservedWorkload read, Action.SetRootPassword call) {
+    if (!(api(read, call.leader()) instanceof AuthApi leader)) {
+      throw new IllegalStateException("the admin client does not implement AuthApi");
+    }
+    return outcome(
+        leader.setRootPassword(
+            new AdminRequest.SetRootPassword(
+                call.leader().clusterId(),
+                epoch.getAsLong(),
+                call.password().text(),
+                call.password().version())));
   }
 
   private Outcome standby(ObservedWorkload read, Action.StandbyCall call) {

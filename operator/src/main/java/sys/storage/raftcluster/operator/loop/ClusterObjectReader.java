@@ -22,12 +22,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
+import sys.storage.raftcluster.api.PasswordSecret;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.observe.CreationFailures;
 import sys.storage.raftcluster.operator.observe.KubernetesObjects;
 import sys.storage.raftcluster.operator.observe.OperatorCaches;
 import sys.storage.raftcluster.operator.observe.PodEvents;
 import sys.storage.raftcluster.operator.observe.PrimarySecret;
+import sys.storage.raftcluster.operator.observe.RootPassword;
 import sys.storage.raftcluster.operator.tls.TlsObjects;
 import sys.storage.raftcluster.operator.workload.Labels;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
@@ -62,6 +64,7 @@ record ClusterObjectReader(
         .certificates()
         .saw(cluster.getMetadata().getUid(), TlsObjects.read(context.getClient(), cluster));
     readPrimaryAccess();
+    readRootPassword();
     Collection<Pod> pods = listed(Pod.class);
     return objects(
         pieces,
@@ -78,6 +81,16 @@ record ClusterObjectReader(
     Instant now = clock.instant();
     return KubernetesObjects.of(cluster, pieces, pods, claims, events, memory, now)
         .with(memory.topology().read(context.getClient(), cluster, pods, claims, now));
+  }
+
+  private void readRootPassword() {
+    String uid = cluster.getMetadata().getUid();
+    if (cluster.getSpec().auth().asked()) {
+      PasswordSecret source = cluster.getSpec().auth().rootPasswordSecret();
+      memory.rootPasswords().saw(uid, RootPassword.of(source, get(Secret.class, source.name())));
+    } else {
+      memory.rootPasswords().forget(uid);
+    }
   }
 
   private void readPrimaryAccess() {

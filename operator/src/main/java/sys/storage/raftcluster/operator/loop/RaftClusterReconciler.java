@@ -186,8 +186,20 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
               passed.outcome());
       case Action.KeepCertificates(TlsSecret secret, TlsStage _) ->
           remember(cluster, secret, objects.workload().tls().wrong().get(secret), passed.outcome());
+      case Action.SetRootPassword _ -> rememberRootPassword(cluster, passed.outcome());
       case Action.StandbyCall call -> remember(cluster, call, passed.outcome());
       case Action _ -> {}
+    }
+  }
+
+  private void rememberRootPassword(RaftCluster cluster, Outcome outcome) {
+    String uid = cluster.getMetadata().getUid();
+    switch (outcome) {
+      case Outcome.Done _ -> memory.rootPasswords().succeeded(uid);
+      case Outcome.TryAgain(String why) -> memory.rootPasswords().failed(uid, why, clock.instant());
+      case Outcome.Failed(var _, String why) ->
+          memory.rootPasswords().failed(uid, why, clock.instant());
+      case Outcome.Pending _ -> {}
     }
   }
 

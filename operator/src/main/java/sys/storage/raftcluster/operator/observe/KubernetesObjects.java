@@ -223,7 +223,8 @@ public record KubernetesObjects(
         memory.secrets().all(uid),
         tls,
         memory.primaries().last(uid, now),
-        rollout);
+        rollout,
+        memory.rootPasswords().last(cluster, pods, now));
   }
 
   /** Compares the admin Secret. Not cached, because an old secret expires with time. */

@@ -30,6 +30,7 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  * @param tls the cluster's TLS state
  * @param primary the endpoints and credentials of a standby's primary, and the standby calls that
  *     keep failing
+ * @param auth empty without {@code spec.auth}
  */
 public record ObservedWorkload(
     Optional<Integer> replicas,
@@ -44,7 +45,8 @@ public record ObservedWorkload(
     AdminSecrets adminSecrets,
     ObservedTls tls,
     ObservedPrimary primary,
-    ObservedRollout rollout) {
+    ObservedRollout rollout,
+    Optional<ObservedAuth> auth) {
 
   public ObservedWorkload {
     versions = Map.copyOf(versions);
@@ -69,7 +71,7 @@ public record ObservedWorkload(
     AdminSecrets adminSecrets,
     ObservedTls tls,
     ObservedPrimary primary) {
-    this(replicas, budget, notCreated, versions, wrong, givenUp, taken, unlabelled, former, adminSecrets, tls, primary, ObservedRollout.COMPLETE);
+    this(replicas, budget, notCreated, versions, wrong, givenUp, taken, unlabelled, former, adminSecrets, tls, primary, ObservedRollout.COMPLETE, Optional.empty());
   }
 
   /** Creates the workload of a cluster that is not a standby and does not use TLS. */

@@ -7,6 +7,7 @@ public record OperatorCaches(
     AdminSecretCache secrets,
     TlsSecretCache certificates,
     PrimaryAccessTracker primaries,
+    RootPasswordTracker rootPasswords,
     TopologyCache topology) {
 
   public OperatorCaches() {
@@ -16,6 +17,7 @@ public record OperatorCaches(
         new AdminSecretCache(),
         new TlsSecretCache(),
         new PrimaryAccessTracker(),
+        new RootPasswordTracker(),
         new TopologyCache());
   }
 
@@ -26,6 +28,7 @@ public record OperatorCaches(
     secrets.forget(cluster);
     certificates.forget(cluster);
     primaries.forget(cluster);
+    rootPasswords.forget(cluster);
     topology.forget(cluster);
   }
 }

@@ -69,9 +69,9 @@ public final class PrimarySecret {
   }
 
   private static Optional<String> defect(Secret secret) {
-    Optional<String> user = line(secret, "username");
+    Optional<String> user = SecretTexts.line(secret, "username");
     boolean certified = text(secret, "tls.crt").isPresent();
-    if (user.isPresent() != line(secret, "password").isPresent()) {
+    if (user.isPresent() != SecretTexts.line(secret, "password").isPresent()) {
       return Optional.of("has only one of username and password: add the other");
     }
     if (user.filter(name -> name.contains(":")).isPresent()) {
@@ -87,15 +87,8 @@ public final class PrimarySecret {
   }
 
   private static Optional<Login> login(Secret secret) {
-    return line(secret, "username")
-        .flatMap(user -> line(secret, "password").map(password -> new Login(user, password)));
-  }
-
-  /** Reads a value and drops the trailing newline that a file or {@code echo} usually adds. */
-  private static Optional<String> line(Secret secret, String key) {
-    return SecretTexts.read(secret, key)
-        .map(text -> text.replaceFirst("\\r?\\n\\z", ""))
-        .filter(text -> !text.isEmpty());
+    return SecretTexts.line(secret, "username")
+        .flatMap(user -> SecretTexts.line(secret, "password").map(password -> new Login(user, password)));
   }
 
   private static Optional<String> text(Secret secret, String key) {

@@ -10,6 +10,7 @@ import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.ReconfigStep;
 import sys.storage.raftcluster.operator.observe.ObservedPrimary;
+import sys.storage.raftcluster.operator.observe.RootPassword;
 import sys.storage.raftcluster.operator.reason.Reason;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
@@ -202,6 +203,9 @@ public sealed interface Action {
 
   /** Adds a node that has no data yet as a read replica: a learner that is never promoted. */
   record AddReadReplica(Addressee leader, MemberId member) implements Action {}
+
+  /** Gives root the password unless root has it, and enables authentication. */
+  record SetRootPassword(Addressee leader, RootPassword password) implements Action {}
 
   record RemoveLearner(Addressee leader, MemberId member) implements Action {}
 

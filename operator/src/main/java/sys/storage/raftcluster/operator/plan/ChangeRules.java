@@ -19,6 +19,7 @@ import sys.storage.raftcluster.operator.observe.ObservedPod;
  *   <li>The members are not yet ready for TLS, or for plain text: wait.
  *   <li>A standby has no copy of the data yet, or is being promoted: wait.
  *   <li>Too many voters share a Kubernetes node or zone: {@link Healing#rebalance}.
+ *   <li>{@code spec.auth} is not in effect: wait.
  * </ol>
  */
 final class ChangeRules {
@@ -60,6 +61,7 @@ final class ChangeRules {
             .or(() -> TlsMaintenance.awaited(situation.seen()))
             .or(() -> StandbyTransition.awaited(situation.desired(), situation.seen()))
             .or(() -> Healing.rebalance(situation))
+            .or(() -> Authentication.awaited(situation))
             .orElseGet(Action.Settled::new);
     return ordered.map(hold -> inPlaceOf(rest, hold)).orElse(rest);
   }

@@ -1,6 +1,7 @@
 package sys.storage.raftcluster.operator.plan;
 
 import java.util.Collection;
+import sys.storage.raftcluster.operator.reason.AuthReason;
 import sys.storage.raftcluster.operator.reason.HealthReason;
 import sys.storage.raftcluster.operator.reason.ProgressReason;
 import sys.storage.raftcluster.operator.reason.Reason;
@@ -33,6 +34,9 @@ public enum HoldReason {
   RESTART_DEFERRED(ProgressReason.RESTART_DEFERRED),
   CERTIFICATE_REFUSED(TlsReason.CERTIFICATE_REFUSED),
   WAITING_FOR_CERTIFICATES(TlsReason.WAITING_FOR_CERTIFICATES),
+  WAITING_FOR_AUTH(AuthReason.WAITING_FOR_AUTH),
+  ROOT_PASSWORD_UNUSABLE(AuthReason.ROOT_PASSWORD_UNUSABLE),
+  AUTH_REFUSED(AuthReason.AUTH_REFUSED),
   ACCESS_UNUSABLE(StandbyReason.ACCESS_UNUSABLE),
   UPGRADE_NEEDED(StandbyReason.UPGRADE_NEEDED),
   STANDBY_CALL_FAILS(StandbyReason.STANDBY_CALL_FAILS),
@@ -81,6 +85,8 @@ public enum HoldReason {
           REPLACEMENT_REFUSED,
           RECOVERY_REFUSED,
           CERTIFICATE_REFUSED,
+          ROOT_PASSWORD_UNUSABLE,
+          AUTH_REFUSED,
           ACCESS_UNUSABLE,
           UPGRADE_NEEDED,
           STANDBY_CALL_FAILS ->
@@ -96,6 +102,7 @@ public enum HoldReason {
           HIBERNATED,
           RESTART_DEFERRED,
           WAITING_FOR_CERTIFICATES,
+          WAITING_FOR_AUTH,
           WAITING_FOR_PRIMARY,
           PROMOTING ->
           false;

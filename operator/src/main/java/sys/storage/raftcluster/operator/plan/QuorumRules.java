@@ -16,6 +16,7 @@ import sys.storage.raftcluster.operator.observe.Observation;
  *   <li>The leader's cluster ID is not the recorded one: record it, or wait if the data is foreign.
  *   <li>A recovery has left members behind: keep clients away from them ({@link FormerMembers}).
  *   <li>The configuration is joint: finish the change ({@link MembershipChange#finish}).
+ *   <li>Authentication is off, or root may lack its password: {@link Authentication}.
  * </ol>
  */
 final class QuorumRules {
@@ -38,7 +39,8 @@ final class QuorumRules {
         .or(() -> QuorumLossRecovery.overtaken(situation))
         .or(() -> FormerMembers.next(situation))
         .or(() -> MembershipChange.finish(situation))
-        .or(() -> Hibernation.plan(situation));
+        .or(() -> Hibernation.plan(situation))
+        .or(() -> Authentication.next(situation));
   }
 
   private static boolean isOneCluster(Situation situation) {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * cannot report a reason that the manual lacks.
  */
 public sealed interface Reason
-    permits HealthReason, ProgressReason, TlsReason, StandbyReason, BackupReason {
+    permits HealthReason, ProgressReason, TlsReason, AuthReason, StandbyReason, BackupReason {
 
   /**
    * A reason's entry in the manual.
@@ -40,6 +40,7 @@ public sealed interface Reason
             HealthReason.values(),
             ProgressReason.values(),
             TlsReason.values(),
+            AuthReason.values(),
             StandbyReason.values(),
             BackupReason.values())
         .flatMap(Stream::of);

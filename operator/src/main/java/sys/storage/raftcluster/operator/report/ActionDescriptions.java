@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.util.Collection;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.operator.plan.Action;
+import sys.storage.raftcluster.operator.reason.AuthReason;
 import sys.storage.raftcluster.operator.reason.HealthReason;
 import sys.storage.raftcluster.operator.reason.ProgressReason;
 import sys.storage.raftcluster.operator.reason.Reason;
@@ -51,6 +52,7 @@ public final class ActionDescriptions {
       case Action.CommitNew _ -> ProgressReason.COMMIT_NEW;
       case Action.LeaveJoint _ -> ProgressReason.LEAVE_JOINT;
       case Action.SetPrimaryAccess _ -> StandbyReason.SET_PRIMARY_ACCESS;
+      case Action.SetRootPassword _ -> AuthReason.SET_ROOT_PASSWORD;
       case Action.Follow _ -> StandbyReason.FOLLOW;
       case Action.Promote _ -> StandbyReason.PROMOTE;
       case Action.UnsafePeers _ -> ProgressReason.UNSAFE_PEERS;
@@ -127,6 +129,8 @@ public final class ActionDescriptions {
           access.isPresent()
               ? "give %s the access to the primary".formatted(node.pod())
               : "delete the access to the former primary from %s".formatted(node.pod());
+      case Action.SetRootPassword _ ->
+          "ensure that authentication is on, and that root has the password in spec.auth";
       case Action.Follow _ -> "make the cluster a standby of the primary in spec.replicaOf";
       case Action.Promote _ -> "promote the standby, because spec.replicaOf was removed";
       case Action.CommitNew _ ->

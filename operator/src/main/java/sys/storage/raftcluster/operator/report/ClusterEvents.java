@@ -123,6 +123,7 @@ public final class ClusterEvents {
           Action.Annotate _,
           Action.GrowClaim _,
           Action.Bootstrap _,
+          Action.SetRootPassword _,
           Action.AddLearner _,
           Action.AddReadReplica _,
           Action.RemoveLearner _ ->

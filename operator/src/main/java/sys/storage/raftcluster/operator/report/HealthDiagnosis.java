@@ -14,6 +14,7 @@ import sys.storage.raftcluster.operator.observe.ObservedReplica;
 import sys.storage.raftcluster.operator.observe.ObservedWorkload;
 import sys.storage.raftcluster.operator.observe.RepairPause;
 import sys.storage.raftcluster.operator.plan.Action;
+import sys.storage.raftcluster.operator.plan.Authentication;
 import sys.storage.raftcluster.operator.plan.ClaimMaintenance;
 import sys.storage.raftcluster.operator.plan.Healing;
 import sys.storage.raftcluster.operator.plan.HoldReason;
@@ -21,6 +22,7 @@ import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.plan.QuorumLossRecovery;
 import sys.storage.raftcluster.operator.plan.Situation;
 import sys.storage.raftcluster.operator.plan.StrandedMember;
+import sys.storage.raftcluster.operator.reason.AuthReason;
 import sys.storage.raftcluster.operator.reason.HealthReason;
 import sys.storage.raftcluster.operator.reason.Reason;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
@@ -41,9 +43,17 @@ final class HealthDiagnosis {
 
   static Optional<Trouble> troubles(ReportInputs it) {
     return impairment(it)
+        .or(() -> auth(it))
         .or(() -> growthRefused(it))
         .or(() -> StandbyReport.trouble(it))
         .or(() -> limitsTooLow(it));
+  }
+
+  /** This is no impairment, because a running cluster goes on serving with its present users. */
+  static Optional<Trouble> auth(ReportInputs it) {
+    return it.situation()
+        .flatMap(Authentication::obstacle)
+        .map(hold -> new Trouble(hold.reason().reported(), hold.text()));
   }
 
   /** This is no impairment, because the member serves. */
@@ -61,6 +71,7 @@ final class HealthDiagnosis {
   static Optional<Trouble> impairment(ReportInputs it) {
     return failed(it)
         .or(() -> held(it))
+        .filter(trouble -> !(trouble.reason() instanceof AuthReason))
         .or(() -> namesTaken(it))
         .or(() -> repairsRefused(it))
         .or(() -> forced(it))
@@ -94,6 +105,7 @@ final class HealthDiagnosis {
     return it.outcome() instanceof Outcome.Failed(Reason reason, String why)
             && !reason.equals(HealthReason.STORAGE_GROWTH_REFUSED)
             && !(it.action() instanceof Action.StandbyCall)
+            && !(it.action() instanceof Action.SetRootPassword)
             && refusedNow(it).isEmpty()
         ? Optional.of(new Trouble(reason, why))
         : Optional.empty();

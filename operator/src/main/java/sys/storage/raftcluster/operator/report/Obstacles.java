@@ -12,6 +12,7 @@ import sys.storage.raftcluster.operator.observe.ObservedWorkload;
 import sys.storage.raftcluster.operator.observe.PodProblem;
 import sys.storage.raftcluster.operator.observe.Readiness;
 import sys.storage.raftcluster.operator.plan.Action;
+import sys.storage.raftcluster.operator.reason.AuthReason;
 import sys.storage.raftcluster.operator.reason.BackupReason;
 import sys.storage.raftcluster.operator.reason.HealthReason;
 import sys.storage.raftcluster.operator.reason.ProgressReason;
@@ -74,6 +75,7 @@ final class Obstacles {
           HealthReason.VOLUME_LOST,
           BackupReason.PODS_NOT_CREATED,
           TlsReason.CERTIFICATE_NOT_FOUND,
+          AuthReason.ROOT_PASSWORD_UNUSABLE,
           StandbyReason.ACCESS_UNUSABLE ->
           OTHER_CONTROLLERS;
       case Reason _ -> RETRIES;
@@ -118,6 +120,7 @@ final class Obstacles {
     return Stream.of(
             HealthDiagnosis.certificateRefused(it).or(() -> HealthDiagnosis.held(it)),
             HealthDiagnosis.failed(it),
+            HealthDiagnosis.auth(it),
             HealthDiagnosis.namesTaken(it),
             HealthDiagnosis.repairsRefused(it),
             HealthDiagnosis.growthRefused(it),

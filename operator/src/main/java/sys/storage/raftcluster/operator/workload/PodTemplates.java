@@ -114,6 +114,8 @@ final class PodTemplates {
         .withName(Names.CONTAINER)
         .withImage(spec.image())
         .withImagePullPolicy("IfNotPresent")
+        // An earlier release exits on this flag. It would ignore a variable, and serve everybody.
+        .withArgs(spec.auth().asked() ? List.of("--require-auth=true") : List.of())
         .withPorts(
             port("client", Ports.CLIENT), port("peer", Ports.PEER), port("admin", Ports.ADMIN))
         .withEnv(environment(cluster, names))

@@ -25,4 +25,11 @@ public final class SecretTexts {
   public static String encode(String text) {
     return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
   }
+
+  /** Reads a value and drops the trailing newline that a file or {@code echo} usually adds. */
+  public static Optional<String> line(Secret secret, String key) {
+    return read(secret, key)
+        .map(text -> text.replaceFirst("\\r?\\n\\z", ""))
+        .filter(text -> !text.isEmpty());
+  }
 }

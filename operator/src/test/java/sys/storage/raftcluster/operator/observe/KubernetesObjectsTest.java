@@ -222,6 +222,7 @@ class KubernetesObjectsTest {
             new AdminSecretCache(),
             new TlsSecretCache(),
             new PrimaryAccessTracker(),
+            new RootPasswordTracker(),
             new TopologyCache()),
         NOW);
   }

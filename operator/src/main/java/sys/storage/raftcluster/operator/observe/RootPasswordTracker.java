@@ -1,0 +1,77 @@
+package sys.storage.raftcluster.operator.observe;
+
+import static java.util.stream.Collectors.toUnmodifiableSet;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.operator.workload.Names;
+
+/** Remembers each cluster's root password as last read, and the failed attempts to set it. */
+public final class RootPasswordTracker {
+
+  /** Fewer failures in a row are not reported, because an election can cause them. */
+  private static final int TOLERATED = 3;
+
+  private static final Duration SHORT_PAUSE = Duration.ofSeconds(1);
+  private static final Duration LONG_PAUSE = Duration.ofSeconds(10);
+  private static final Known UNREAD =
+      new Known(new LookupResult.Unreachable<>("the Secret in spec.auth has not been read yet"));
+
+  private final Map<String, Known> known = new ConcurrentHashMap<>();
+
+  private record Known(
+      LookupResult<RootPassword> password, int failures, Instant failedAt, String why) {
+
+    Known(LookupResult<RootPassword> password) {
+      this(password, 0, Instant.MIN, "");
+    }
+  }
+
+  /** Records a fresh read. A changed Secret is tried at once. */
+  public void saw(String cluster, LookupResult<RootPassword> password) {
+    known.merge(
+        cluster, new Known(password), (old, fresh) -> old.password.equals(password) ? old : fresh);
+  }
+
+  public void failed(String cluster, String why, Instant now) {
+    known.computeIfPresent(cluster, (_, it) -> new Known(it.password, it.failures + 1, now, why));
+  }
+
+  public void succeeded(String cluster) {
+    known.computeIfPresent(cluster, (_, it) -> new Known(it.password));
+  }
+
+  /** Returns empty for a cluster without {@code spec.auth}. */
+  Optional<ObservedAuth> last(RaftCluster cluster, Collection<Pod> pods, Instant now) {
+    if (!cluster.getSpec().auth().asked()) {
+      return Optional.empty();
+    }
+    Known found = known.getOrDefault(cluster.getMetadata().getUid(), UNREAD);
+    boolean lasting = found.failures >= TOLERATED;
+    return Optional.of(
+        new ObservedAuth(
+            found.password,
+            pods.stream()
+                .filter(pod -> runs(pod, cluster.getSpec().image()))
+                .map(pod -> pod.getMetadata().getName())
+                .collect(toUnmodifiableSet()),
+            found.failedAt.plus(lasting ? LONG_PAUSE : SHORT_PAUSE).isAfter(now),
+            lasting ? Optional.of(found.why) : Optional.empty()));
+  }
+
+  private static boolean runs(Pod pod, String image) {
+    return pod.getSpec().getContainers().stream()
+        .anyMatch(it -> it.getName().equals(Names.CONTAINER) && image.equals(it.getImage()));
+  }
+
+  /** Forgets a cluster that is gone, or has no {@code spec.auth}. */
+  public void forget(String cluster) {
+    known.remove(cluster);
+  }
+}

@@ -1,0 +1,74 @@
+package sys.storage.raftcluster.operator.observe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import sys.storage.harness.model.Specs;
+import sys.storage.raftcluster.api.PasswordSecret;
+import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.operator.workload.SecretTexts;
+
+class RootPasswordTest {
+  private static final PasswordSecret SOURCE = new PasswordSecret("root", "password");
+
+  private static LookupResult<RootPassword> read(String key, String base64, String version) {
+    var secret = new SecretBuilder().addToData(key, base64).withNewMetadata();
+    return RootPassword.of(
+        SOURCE, Optional.of(secret.withResourceVersion(version).endMetadata().build()));
+  }
+
+  private static LookupResult<RootPassword> read(String text) {
+    return read("password", SecretTexts.encode(text), "1");
+  }
+
+  @Test
+  void onlyAFinalNewlineIsDropped() {
+    String longest = " " + "x".repeat(70) + " ";
+    for (String end : List.of("", "\n", "\r\n")) {
+      assertThat(read(longest + end).asOptional().map(RootPassword::text)).contains(longest);
+    }
+  }
+
+  @Test
+  void anUnusableSecretIsExplainedAndNotQuoted() {
+    assertThat(RootPassword.of(SOURCE, Optional.empty())).asString().contains("does not exist");
+    assertThat(read("other", "eA==", "1")).asString().contains("under the key password");
+    assertThat(read("\n")).asString().contains("has no password");
+    assertThat(read("password", "/w==", "1")).asString().contains("not UTF-8");
+    assertThat(read("é".repeat(37))).asString().contains("over 72 bytes").doesNotContain("é");
+  }
+
+  @Test
+  void theVersionFollowsTheSecretAndRevealsNothing() {
+    assertThat(read("x").toString())
+        .isEqualTo(read("y").toString())
+        .isNotEqualTo(read("password", "eA==", "2").toString());
+  }
+
+  @Test
+  void aCallThatKeepsFailingIsPostponedAndReportedUntilTheSecretChanges() {
+    var cluster = new RaftCluster();
+    cluster.getMetadata().setUid("uid");
+    cluster.setSpec(
+        Specs.edited(Specs.replicas(1), Map.of("auth", Map.of("rootPasswordSecret", SOURCE))));
+    var tracker = new RootPasswordTracker();
+    Instant now = Instant.EPOCH;
+    for (int i = 0; i < 3; i++) {
+      tracker.saw("uid", read("x"));
+      assertThat(tracker.last(cluster, List.of(), now).orElseThrow().failure()).isEmpty();
+      tracker.failed("uid", "no", now);
+    }
+    assertThat(tracker.last(cluster, List.of(), now).orElseThrow().postponed()).isTrue();
+    ObservedAuth later = tracker.last(cluster, List.of(), now.plusSeconds(10)).orElseThrow();
+    assertThat(later.postponed()).isFalse();
+    assertThat(later.failure()).contains("no");
+
+    tracker.saw("uid", read("y"));
+    assertThat(tracker.last(cluster, List.of(), now).orElseThrow().failure()).isEmpty();
+  }
+}
