@@ -926,7 +926,7 @@ spec:
                   rule: '!has(self.time) || self.time == '''' || !has(self.revision) || self.revision == 0'
               retainStorage:
                 default: false
-                description: "Keep the PersistentVolumeClaims when members are removed or the cluster is deleted. Healing deletes a replaced member's claim, but keeps its PersistentVolume"
+                description: "Keep the PersistentVolumeClaims when members are removed or the cluster is deleted. Healing and replaceVolumes delete a replaced member's claim, but keep its PersistentVolume"
                 type: boolean
               safetyMode:
                 default: safe
@@ -1016,12 +1016,12 @@ spec:
                 - messageExpression: '''snapshotInterval '' + self + '' is outside 100ms..24h'''
                   rule: "!self.matches('^[1-9][0-9]{0,5}(ms|s|m|h)$') || (duration(self) >= duration('100ms') && duration(self) <= duration('24h'))"
               storageClassName:
-                description: "Storage class of the volumes. If unset, the default storage class is used. Cannot be changed once a volume exists"
+                description: "Storage class of the volumes. If unset, new volumes get the default class, and existing ones keep theirs. A move to another class needs replaceVolumes"
                 maxLength: 253
                 type: string
               storageSize:
                 default: 1Gi
-                description: "Size of each member's volume, for example 1Gi. Volumes can grow but cannot shrink"
+                description: "Size of each member's volume, for example 1Gi. A smaller size needs replaceVolumes"
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -1281,7 +1281,7 @@ spec:
                     type: string
                 type: object
               storageSize:
-                description: Size that every member's volume has reached. spec.storageSize cannot be set below this value
+                description: Size that every member's volume has reached. spec.storageSize cannot be set below this value without spec.replaceVolumes
                 maxLength: 32
                 type: string
               term:
@@ -1303,11 +1303,8 @@ spec:
           messageExpression: "'secretName ' + self.spec.tls.secretName + ' is reserved for the operator: give the Secret another name'"
           rule: "!has(self.spec.tls) || !has(self.spec.tls.secretName) || !(self.spec.tls.secretName in [self.metadata.name + '-raft-tls', self.metadata.name + '-raft-authority', self.metadata.name + '-raft-admin'])"
         - fieldPath: .spec.storageSize
-          messageExpression: "'storageSize ' + self.spec.storageSize + ' is smaller than ' + self.status.storageSize + ', the current size of the volumes: volumes can grow but cannot shrink'"
-          rule: self.spec.storageSize == oldSelf.spec.storageSize || !has(self.status) || !has(self.status.storageSize) || !isQuantity(self.status.storageSize) || !isQuantity(self.spec.storageSize) || quantity(self.spec.storageSize).compareTo(quantity(self.status.storageSize)) >= 0
-        - fieldPath: .spec.storageClassName
-          message: "storageClassName cannot be changed: existing volumes would not move. Create a new RaftCluster instead"
-          rule: '!has(self.status) || !has(self.status.storageSize) || self.status.storageSize == '''' || (has(self.spec.storageClassName) == has(oldSelf.spec.storageClassName) && (!has(self.spec.storageClassName) || self.spec.storageClassName == oldSelf.spec.storageClassName))'
+          messageExpression: "'storageSize ' + self.spec.storageSize + ' is smaller than ' + self.status.storageSize + ', the current size of the volumes: set replaceVolumes: true to move the members to smaller volumes'"
+          rule: self.spec.storageSize == oldSelf.spec.storageSize || !has(self.status) || !has(self.status.storageSize) || !isQuantity(self.status.storageSize) || (has(self.spec.replaceVolumes) && self.spec.replaceVolumes) || (has(oldSelf.spec.replaceVolumes) && oldSelf.spec.replaceVolumes) || !isQuantity(self.spec.storageSize) || quantity(self.spec.storageSize).compareTo(quantity(self.status.storageSize)) >= 0
         - fieldPath: .spec.restoreFrom
           message: "restoreFrom can be set only on a cluster that has no data yet: create a new RaftCluster to restore a backup"
           rule: '!has(self.spec.restoreFrom) || (has(oldSelf.spec.restoreFrom) && self.spec.restoreFrom == oldSelf.spec.restoreFrom) || !has(self.status) || !has(self.status.configurationIndex) || self.status.configurationIndex == 0'

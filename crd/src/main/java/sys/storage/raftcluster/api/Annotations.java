@@ -50,5 +50,11 @@ public final class Annotations {
    */
   public static final String ROTATE_ADMIN_SECRET = RaftCluster.GROUP + "/rotate-admin-secret";
 
+  /**
+   * Written by the operator: the storage class and size that new claims may ask for, and the claims
+   * that {@code spec.replaceVolumes} is replacing.
+   */
+  public static final String APPROVED_VOLUMES = RaftCluster.GROUP + "/approved-volumes";
+
   private Annotations() {}
 }

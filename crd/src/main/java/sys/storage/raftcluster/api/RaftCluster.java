@@ -91,22 +91,16 @@ import java.io.Serial;
     value =
         "self.spec.storageSize == oldSelf.spec.storageSize || !has(self.status) ||"
             + " !has(self.status.storageSize) || !isQuantity(self.status.storageSize) ||"
+            // The old value counts too, because a rollback reverts both fields at once.
+            + " (has(self.spec.replaceVolumes) && self.spec.replaceVolumes) ||"
+            + " (has(oldSelf.spec.replaceVolumes) && oldSelf.spec.replaceVolumes) ||"
             + " !isQuantity(self.spec.storageSize) ||"
             + " quantity(self.spec.storageSize).compareTo(quantity(self.status.storageSize)) >= 0",
     fieldPath = ".spec.storageSize",
     messageExpression =
         "'storageSize ' + self.spec.storageSize + ' is smaller than ' + self.status.storageSize +"
-            + " ', the current size of the volumes: volumes can grow but cannot shrink'")
-@ValidationRule(
-    value =
-        "!has(self.status) || !has(self.status.storageSize) || self.status.storageSize == '' ||"
-            + " (has(self.spec.storageClassName) == has(oldSelf.spec.storageClassName) &&"
-            + " (!has(self.spec.storageClassName) ||"
-            + " self.spec.storageClassName == oldSelf.spec.storageClassName))",
-    fieldPath = ".spec.storageClassName",
-    message =
-        "storageClassName cannot be changed: existing volumes would not move. Create a new"
-            + " RaftCluster instead")
+            + " ', the current size of the volumes: set replaceVolumes: true to move the"
+            + " members to smaller volumes'")
 @ValidationRule(
     value =
         "!has(self.spec.restoreFrom) || (has(oldSelf.spec.restoreFrom) && self.spec.restoreFrom =="

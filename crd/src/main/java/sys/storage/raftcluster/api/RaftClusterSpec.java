@@ -52,7 +52,7 @@ public record RaftClusterSpec(
         @Size(min = 1, max = 512)
         String image,
     @JsonPropertyDescription(
-            "Size of each member's volume, for example 1Gi. Volumes can grow but cannot shrink")
+            "Size of each member's volume, for example 1Gi. A smaller size needs replaceVolumes")
         @Default("1Gi")
         @Size(max = 32)
         @ValidationRule(
@@ -60,8 +60,8 @@ public record RaftClusterSpec(
             messageExpression = "'storageSize ' + self + ' is not a size like 1Gi'")
         String storageSize,
     @JsonPropertyDescription(
-            "Storage class of the volumes. If unset, the default storage class is used. Cannot be"
-                + " changed once a volume exists")
+            "Storage class of the volumes. If unset, new volumes get the default class, and"
+                + " existing ones keep theirs. A move to another class needs replaceVolumes")
         @Size(max = 253)
         String storageClassName,
     @JsonPropertyDescription(
@@ -122,7 +122,8 @@ public record RaftClusterSpec(
         boolean paused,
     @JsonPropertyDescription(
             "Keep the PersistentVolumeClaims when members are removed or the cluster is deleted."
-                + " Healing deletes a replaced member's claim, but keeps its PersistentVolume")
+                + " Healing and replaceVolumes delete a replaced member's claim, but keep its"
+                + " PersistentVolume")
         @Default("false")
         boolean retainStorage,
     @JsonPropertyDescription("Resource requests and limits of the member container")

@@ -47,7 +47,7 @@ public record RaftClusterStatus(
         int failureTolerance,
     @JsonPropertyDescription(
             "Size that every member's volume has reached. spec.storageSize cannot be set below"
-                + " this value")
+                + " this value without spec.replaceVolumes")
         @Size(max = 32)
         String storageSize,
     @JsonPropertyDescription("Current members, and the pods of joining or removed members")

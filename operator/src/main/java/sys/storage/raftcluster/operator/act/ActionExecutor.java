@@ -89,6 +89,9 @@ public final class ActionExecutor {
                 kubernetes.retainVolume(cluster, volume);
                 kubernetes.deleteClaim(cluster, claim, uid);
               });
+      case Action.ProbeVolume _ -> write(() -> kubernetes.probeVolume(cluster));
+      case Action.DeleteProbe(String pod, String uid) ->
+          write(() -> kubernetes.deletePod(cluster, pod, uid, Optional.empty()));
       case Action.ForceDeletePod(String pod, String uid, String _) ->
           write(() -> kubernetes.forceDeletePod(cluster, pod, uid));
       case Action.DeletePod(String pod, String uid, var keptClaim, String _) ->

@@ -41,6 +41,7 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
 import sys.storage.raftcluster.operator.workload.Names;
 import sys.storage.raftcluster.operator.workload.Ownership;
 import sys.storage.raftcluster.operator.workload.PodMetadata;
+import sys.storage.raftcluster.operator.workload.VolumeProbePod;
 
 /** Writes to a Kubernetes API server. */
 public final class ApiServerWrites implements KubernetesWrites {
@@ -90,6 +91,10 @@ public final class ApiServerWrites implements KubernetesWrites {
       DisruptionBudget budget,
       Optional<String> version) {
     Optional<StatefulSet> set = statefulSet(cluster);
+    if (managedObject == ManagedObject.STATEFUL_SET
+        && set.filter(it -> it.isMarkedForDeletion() && it.hasFinalizer("orphan")).isPresent()) {
+      throw new KubernetesClientException("the StatefulSet is releasing its pods", CONFLICT, null);
+    }
     boolean hasPods =
         managedObject == ManagedObject.STATEFUL_SET || managedObject == ManagedObject.READ_REPLICAS;
     var objects = new DesiredObjects(cluster, set, hasPods && givesCertificates(cluster));
@@ -222,6 +227,11 @@ public final class ApiServerWrites implements KubernetesWrites {
         .persistentVolumes()
         .withName(volume)
         .patch(PatchContext.of(PatchType.JSON_MERGE), JSON.asJson(patch));
+  }
+
+  @Override
+  public void probeVolume(RaftCluster cluster) {
+    client.resource(VolumeProbePod.build(cluster)).create();
   }
 
   private void requireStays(RaftCluster cluster, String claim) {

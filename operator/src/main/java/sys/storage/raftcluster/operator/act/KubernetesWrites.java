@@ -79,6 +79,11 @@ public interface KubernetesWrites {
     throw new UnsupportedOperationException("this implementation has no Kubernetes nodes");
   }
 
+  /** Creates the pod that tests the spec's storage class. Fails with 409 if the pod exists. */
+  default void probeVolume(RaftCluster cluster) {
+    throw new UnsupportedOperationException("this implementation has no storage classes");
+  }
+
   /** Makes a PersistentVolume outlive its claim, and gives it the cluster's label. */
   default void retainVolume(RaftCluster cluster, String volume) {
     throw new UnsupportedOperationException("this implementation has no PersistentVolumes");

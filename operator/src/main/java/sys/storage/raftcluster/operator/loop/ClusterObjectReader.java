@@ -26,6 +26,8 @@ import sys.storage.raftcluster.api.PasswordSecret;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.observe.CreationFailures;
 import sys.storage.raftcluster.operator.observe.KubernetesObjects;
+import sys.storage.raftcluster.operator.observe.ObservedProbe;
+import sys.storage.raftcluster.operator.observe.ObservedStorage;
 import sys.storage.raftcluster.operator.observe.OperatorCaches;
 import sys.storage.raftcluster.operator.observe.PodEvents;
 import sys.storage.raftcluster.operator.observe.PrimarySecret;
@@ -34,6 +36,8 @@ import sys.storage.raftcluster.operator.tls.TlsObjects;
 import sys.storage.raftcluster.operator.workload.Labels;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 import sys.storage.raftcluster.operator.workload.Names;
+import sys.storage.raftcluster.operator.workload.Ownership;
+import sys.storage.raftcluster.operator.workload.VolumeProbePod;
 
 /** Reads the Kubernetes objects that make up a cluster. */
 record ClusterObjectReader(
@@ -46,7 +50,8 @@ record ClusterObjectReader(
         pieces(this::cached),
         pods,
         withUnlabelled(context.getSecondaryResources(PersistentVolumeClaim.class), pods),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   /**
@@ -70,16 +75,19 @@ record ClusterObjectReader(
         pieces,
         withMissing(pods, pieces),
         withUnlabelled(listed(PersistentVolumeClaim.class), pods),
-        events(pieces, pods));
+        events(pieces, pods),
+        probe());
   }
 
   private KubernetesObjects objects(
       Map<ManagedObject, HasMetadata> pieces,
       Collection<Pod> pods,
       Collection<PersistentVolumeClaim> claims,
-      List<Event> events) {
+      List<Event> events,
+      Optional<ObservedProbe> probe) {
     Instant now = clock.instant();
     return KubernetesObjects.of(cluster, pieces, pods, claims, events, memory, now)
+        .with(ObservedStorage.of(statefulSet(pieces), claims, probe))
         .with(memory.topology().read(context.getClient(), cluster, pods, claims, now));
   }
 
@@ -91,6 +99,33 @@ record ClusterObjectReader(
     } else {
       memory.rootPasswords().forget(uid);
     }
+  }
+
+  /** The probe is looked for whatever the spec says, because a rollback may have left it behind. */
+  private Optional<ObservedProbe> probe() {
+    return podNamed(VolumeProbePod.name(cluster))
+        .map(
+            pod -> {
+              Optional<PersistentVolumeClaim> claim =
+                  get(PersistentVolumeClaim.class, VolumeProbePod.claim(cluster))
+                      .filter(found -> Ownership.isOf(pod, found));
+              var events = new ArrayList<>(events("uid", pod.getMetadata().getUid()));
+              claim.ifPresent(found -> events.addAll(events("uid", found.getMetadata().getUid())));
+              return ObservedProbe.of(cluster, pod, claim, new PodEvents(events), clock.instant());
+            });
+  }
+
+  /** The operator may list pods, but not get them. */
+  private Optional<Pod> podNamed(String name) {
+    return context
+        .getClient()
+        .pods()
+        .inNamespace(cluster.getMetadata().getNamespace())
+        .withField("metadata.name", name)
+        .list()
+        .getItems()
+        .stream()
+        .findFirst();
   }
 
   private void readPrimaryAccess() {
@@ -143,16 +178,7 @@ record ClusterObjectReader(
     IntStream.range(0, set.orElseThrow().getSpec().getReplicas())
         .mapToObj(names::pod)
         .filter(name -> !known.contains(name))
-        .forEach(
-            name ->
-                all.addAll(
-                    context
-                        .getClient()
-                        .pods()
-                        .inNamespace(cluster.getMetadata().getNamespace())
-                        .withField("metadata.name", name)
-                        .list()
-                        .getItems()));
+        .forEach(name -> podNamed(name).ifPresent(all::add));
     return all;
   }
 

@@ -11,8 +11,10 @@ import sys.storage.raftcluster.api.RaftClusterSpec;
 import sys.storage.raftcluster.operator.plan.AnnotationRequests;
 import sys.storage.raftcluster.operator.plan.Command;
 import sys.storage.raftcluster.operator.plan.DesiredState;
+import sys.storage.raftcluster.operator.plan.DesiredVolumes;
 import sys.storage.raftcluster.operator.plan.RateLimit;
 import sys.storage.raftcluster.operator.workload.Names;
+import sys.storage.raftcluster.operator.workload.VolumeApproval;
 
 /** Reads the desired state from a resource's spec and annotations. */
 final class SpecReader {
@@ -62,6 +64,11 @@ final class SpecReader {
         requests(cluster),
         spec.readReplicas(),
         spec.replicaOf().asked(),
+        new DesiredVolumes(
+            spec.storageClassName(),
+            spec.replaceVolumes(),
+            cluster.getMetadata().getGeneration(),
+            VolumeApproval.of(cluster)),
         Optional.of(spec.healing())
             .filter(HealingSpec::asked)
             .map(healing -> Duration.ofSeconds(healing.afterSeconds())),

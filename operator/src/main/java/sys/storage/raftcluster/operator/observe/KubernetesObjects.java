@@ -38,6 +38,7 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
 import sys.storage.raftcluster.operator.workload.Names;
 import sys.storage.raftcluster.operator.workload.Ownership;
 import sys.storage.raftcluster.operator.workload.PodMetadata;
+import sys.storage.raftcluster.operator.workload.VolumeApproval;
 
 /**
  * The Kubernetes objects of one cluster, as values.
@@ -52,7 +53,8 @@ public record KubernetesObjects(
     SortedMap<Integer, ObservedPod> pods,
     SortedMap<Integer, ObservedClaim> claims,
     SortedMap<Integer, ObservedPod> readReplicas,
-    ObservedTopology topology) {
+    ObservedTopology topology,
+    ObservedStorage storage) {
 
   private static final String REVISION = "controller-revision-hash";
 
@@ -70,11 +72,15 @@ public record KubernetesObjects(
       SortedMap<Integer, ObservedPod> pods,
       SortedMap<Integer, ObservedClaim> claims,
       SortedMap<Integer, ObservedPod> readReplicas) {
-    this(workload, pods, claims, readReplicas, ObservedTopology.UNKNOWN);
+    this(workload, pods, claims, readReplicas, ObservedTopology.UNKNOWN, ObservedStorage.UNKNOWN);
   }
 
   public KubernetesObjects with(ObservedTopology other) {
-    return new KubernetesObjects(workload, pods, claims, readReplicas, other);
+    return new KubernetesObjects(workload, pods, claims, readReplicas, other, storage);
+  }
+
+  public KubernetesObjects with(ObservedStorage other) {
+    return new KubernetesObjects(workload, pods, claims, readReplicas, topology, other);
   }
 
   /**
@@ -199,6 +205,10 @@ public record KubernetesObjects(
         memory
             .repairs()
             .givenUp(uid, generation, managedObject, now)
+            // The last repair may have deleted the StatefulSet in order to recreate it.
+            .filter(
+                pause ->
+                    pause.refused() || managedObject != ManagedObject.STATEFUL_SET || set.isPresent())
             .ifPresentOrElse(
                 reason -> givenUp.put(managedObject, reason),
                 () -> wrong.put(managedObject, difference.get()));
@@ -308,7 +318,7 @@ public record KubernetesObjects(
     for (Pod pod : pods) {
       String name = pod.getMetadata().getName();
       OptionalInt ordinal = ordinals.apply(name);
-      if (ordinal.isEmpty() || !ownedBy(pod, set)) {
+      if (ordinal.isEmpty() || !(ownedBy(pod, set) || awaitsAdoption(cluster, pod))) {
         continue;
       }
       var status = pod.getStatus();
@@ -371,6 +381,18 @@ public record KubernetesObjects(
             .map(Volume::getPersistentVolumeClaim)
             .filter(java.util.Objects::nonNull)
             .anyMatch(claim -> claim.getClaimName().equals(names.claim(ordinal.getAsInt())));
+  }
+
+  /**
+   * A new claim template needs a new StatefulSet. The members serve on while they change owners,
+   * and the status must not report them as lost.
+   */
+  private static boolean awaitsAdoption(RaftCluster cluster, Pod pod) {
+    String name = cluster.getMetadata().getName();
+    return VolumeApproval.of(cluster).isPresent()
+        && name.equals(pod.getMetadata().getLabels().get(Labels.CLUSTER))
+        && pod.getMetadata().getOwnerReferences().stream()
+            .allMatch(owner -> owner.getKind().equals("StatefulSet") && owner.getName().equals(name));
   }
 
   private static boolean ownedBy(Pod pod, Optional<StatefulSet> set) {

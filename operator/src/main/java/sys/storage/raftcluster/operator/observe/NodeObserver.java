@@ -58,7 +58,8 @@ public final class NodeObserver {
                         Objects.requireNonNull(objects.readReplicas().get(answer.getKey())),
                         answer.getValue()))
             .toList(),
-        objects.topology());
+        objects.topology(),
+        objects.storage());
   }
 
   private SortedMap<Integer, Future<LookupResult<NodeStatus>>> ask(

@@ -28,7 +28,21 @@ public record Observation(
     SortedMap<Integer, LookupResult<NodeStatus>> nodes,
     LookupResult<NodeStatus> leader,
     List<ObservedReplica> readReplicas,
-    ObservedTopology topology) {
+    ObservedTopology topology,
+    ObservedStorage storage) {
+
+  /** Creates an observation of a cluster whose storage classes are unknown. */
+  public Observation(
+      RecordedStatus recorded,
+      ObservedWorkload workload,
+      SortedMap<Integer, ObservedPod> pods,
+      SortedMap<Integer, ObservedClaim> claims,
+      SortedMap<Integer, LookupResult<NodeStatus>> nodes,
+      LookupResult<NodeStatus> leader,
+      List<ObservedReplica> readReplicas,
+      ObservedTopology topology) {
+    this(recorded, workload, pods, claims, nodes, leader, readReplicas, topology, ObservedStorage.UNKNOWN);
+  }
 
   /** Creates an observation of a cluster whose Kubernetes nodes are unknown. */
   public Observation(

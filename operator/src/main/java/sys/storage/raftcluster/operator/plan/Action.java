@@ -16,6 +16,7 @@ import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
+import sys.storage.raftcluster.operator.workload.VolumeRequest;
 
 /** The next action of the operator. */
 public sealed interface Action {
@@ -74,6 +75,12 @@ public sealed interface Action {
    * @param stage the TLS stage that the members should reach
    */
   record KeepCertificates(TlsSecret secret, TlsStage stage) implements Action {}
+
+  /** Starts a pod that tests whether Kubernetes provides such a volume. */
+  record ProbeVolume(VolumeRequest request) implements Action {}
+
+  /** Deletes the pod of {@link ProbeVolume}, and with it the volume. */
+  record DeleteProbe(String pod, String uid) implements Action {}
 
   record Scale(int from, int to) implements Action {}
 

@@ -18,6 +18,7 @@ import sys.storage.raftcluster.operator.observe.ObservedPod;
  *   <li>A member's pod is terminating: wait.
  *   <li>The members are not yet ready for TLS, or for plain text: wait.
  *   <li>A standby has no copy of the data yet, or is being promoted: wait.
+ *   <li>A volume has another storage class, or is too large: {@link StorageMove}.
  *   <li>Too many voters share a Kubernetes node or zone: {@link Healing#rebalance}.
  *   <li>{@code spec.auth} is not in effect: wait.
  * </ol>
@@ -60,6 +61,7 @@ final class ChangeRules {
             .or(() -> endingPod(situation))
             .or(() -> TlsMaintenance.awaited(situation.seen()))
             .or(() -> StandbyTransition.awaited(situation.desired(), situation.seen()))
+            .or(() -> StorageMove.next(situation))
             .or(() -> Healing.rebalance(situation))
             .or(() -> Authentication.awaited(situation))
             .orElseGet(Action.Settled::new);

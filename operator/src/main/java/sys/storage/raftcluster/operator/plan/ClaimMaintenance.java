@@ -36,7 +36,24 @@ public final class ClaimMaintenance {
   public static List<ObservedClaim> tooSmall(DesiredState desired, Observation seen) {
     return seen.claims().headMap(used(desired, seen)).values().stream()
         .filter(claim -> claim.bytes() < desired.storageBytes())
+        // The user may be leaving the old class because it cannot expand volumes.
+        .filter(claim -> !(desired.volumes().replace() && StorageMove.isDue(desired, seen, claim)))
         .toList();
+  }
+
+  /**
+   * Frees the claim's name for a successor, so {@code retainStorage} can keep only the volume.
+   * Returns empty if that volume is unknown.
+   */
+  static Optional<Action> giveUp(Situation situation, ObservedClaim claim, String why) {
+    if (!situation.desired().retainStorage() || claim.lost()) {
+      return Optional.of(new Action.DeleteClaim(claim.name(), claim.uid(), why));
+    }
+    return situation
+        .seen()
+        .topology()
+        .volumeOf(claim)
+        .map(volume -> new Action.ReleaseVolume(claim.name(), claim.uid(), volume.name(), why));
   }
 
   static Optional<Action> grow(DesiredState desired, Observation seen) {

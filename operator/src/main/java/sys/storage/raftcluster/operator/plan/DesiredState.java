@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import sys.storage.raftcluster.api.SafetyMode;
 import sys.storage.raftcluster.operator.workload.Names;
+import sys.storage.raftcluster.operator.workload.VolumeRequest;
 
 /**
  * The parts of the resource that decisions depend on.
@@ -33,6 +34,7 @@ public record DesiredState(
     AnnotationRequests requests,
     int readReplicas,
     boolean standby,
+    DesiredVolumes volumes,
     Optional<Duration> healAfter,
     Duration cooldown) {
 
@@ -61,7 +63,13 @@ public record DesiredState(
         requests,
         0,
         false,
+        DesiredVolumes.ANY,
         Optional.empty(),
         Duration.ZERO);
+  }
+
+  /** What the spec requests for each claim. */
+  VolumeRequest volume() {
+    return new VolumeRequest(volumes.storageClass(), storageBytes);
   }
 }

@@ -16,10 +16,8 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.Annotations;
 import sys.storage.raftcluster.api.SafetyMode;
 import sys.storage.raftcluster.operator.observe.KubernetesNode;
-import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedVolume;
-import sys.storage.raftcluster.operator.observe.Readiness;
 import sys.storage.raftcluster.operator.reason.ProgressReason;
 
 /**
@@ -170,19 +168,9 @@ public final class Healing {
                 "replace %s: %s".formatted(name, cause)));
   }
 
-  /** The successor needs the claim's name, so {@code retainStorage} can keep only the volume. */
   private static Decision deleteClaim(Situation situation, ObservedClaim claim, String cause) {
-    if (!situation.desired().retainStorage() || claim.lost()) {
-      return new Decision.Proceed(new Action.DeleteClaim(claim.name(), claim.uid(), cause));
-    }
-    return situation
-        .seen()
-        .topology()
-        .volumeOf(claim)
-        .<Decision>map(
-            volume ->
-                new Decision.Proceed(
-                    new Action.ReleaseVolume(claim.name(), claim.uid(), volume.name(), cause)))
+    return ClaimMaintenance.giveUp(situation, claim, cause)
+        .<Decision>map(Decision.Proceed::new)
         .orElseGet(() -> new Decision.Wait("healing cannot find the volume to retain"));
   }
 
@@ -258,15 +246,8 @@ public final class Healing {
   }
 
   private static boolean isHealthy(Situation situation, MemberId voter) {
-    Observation seen = situation.seen();
-    return situation.caughtUp().contains(voter)
-        && seen.active().anyMatch(node -> node.member().id().equals(voter))
-        && seen.topology().nodeOf(voter.name()).filter(KubernetesNode::ready).isPresent()
-        && seen.podOf(voter)
-            .filter(pod -> pod.readiness() == Readiness.STEADY && !pod.terminating())
-            .map(pod -> seen.claims().get(pod.ordinal()))
-            .filter(claim -> !claim.terminating() && !claim.lost())
-            .isPresent();
+    return situation.isHealthy(voter)
+        && situation.seen().topology().nodeOf(voter.name()).filter(KubernetesNode::ready).isPresent();
   }
 
   private static Stream<KubernetesNode> openNodes(Situation situation) {

@@ -27,7 +27,7 @@ public final class Hibernation {
    */
   static Optional<Action> plan(DesiredState desired, Observation seen) {
     if (hasBegun(desired, seen)) {
-      return Optional.of(sleep(seen));
+      return StorageMove.whileHibernated(desired, seen).or(() -> Optional.of(sleep(seen)));
     }
     return desired.replicas() > 0 || seen.leader().asOptional().isPresent()
         ? Optional.empty()

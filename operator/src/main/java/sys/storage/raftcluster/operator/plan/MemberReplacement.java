@@ -246,7 +246,7 @@ final class MemberReplacement {
                     .formatted(member.name(), Situation.names(missing), voters)));
   }
 
-  private static Optional<Action> handOver(Situation situation, MemberId member) {
+  static Optional<Action> handOver(Situation situation, MemberId member) {
     if (!situation.leader().member().id().equals(member)) {
       return Optional.empty();
     }

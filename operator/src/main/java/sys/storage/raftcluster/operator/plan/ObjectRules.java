@@ -21,6 +21,7 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  *       credentials for the primary: {@link StandbyTransition}.
  *   <li>A certificate is missing or about to expire, or the members are ready for the next TLS
  *       stage: write the Secret ({@link TlsMaintenance}).
+ *   <li>A volume probe is left over, or the spec names volumes in use: {@link VolumeProof}.
  *   <li>An object is missing or was altered: apply it.
  * </ol>
  */
@@ -34,6 +35,7 @@ final class ObjectRules {
         .or(() -> Evictions.restrict(desired, seen, now))
         .or(() -> StandbyTransition.next(desired, seen))
         .or(() -> TlsMaintenance.next(seen))
+        .or(() -> VolumeProof.maintain(desired, seen))
         .or(() -> objects(desired, seen));
   }
 
@@ -76,7 +78,9 @@ final class ObjectRules {
     ObservedWorkload workload = seen.workload();
     for (ManagedObject managedObject : ManagedObject.values()) {
       if (workload.wrong().containsKey(managedObject)) {
-        int replicas = workload.replicas().orElse(desired.replicas());
+        // A recreated StatefulSet must keep the pods of members that have yet to be removed.
+        int replicas =
+            workload.replicas().orElseGet(() -> Math.max(desired.replicas(), podsOfMembers(seen)));
         // A new budget allows no eviction until a leader reports the voters.
         DisruptionBudget budget =
             workload
@@ -86,5 +90,9 @@ final class ObjectRules {
       }
     }
     return Optional.empty();
+  }
+
+  private static int podsOfMembers(Observation seen) {
+    return seen.pods().isEmpty() ? 0 : seen.pods().lastKey() + 1;
   }
 }

@@ -23,6 +23,7 @@ import sys.storage.raftcluster.api.SafetyMode;
 import sys.storage.raftcluster.operator.observe.LookupResult;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
+import sys.storage.raftcluster.operator.observe.Readiness;
 
 /**
  * An observation of a cluster that has a leader, and the facts that the planner derives from it.
@@ -109,6 +110,17 @@ public final class Situation {
    */
   public Set<MemberId> caughtUp() {
     return voters(peer -> peer.active() && peer.caughtUp());
+  }
+
+  /** Whether the voter has caught up, answers, and is about to lose neither pod nor disk. */
+  boolean isHealthy(MemberId voter) {
+    return caughtUp().contains(voter)
+        && seen.active().anyMatch(node -> node.member().id().equals(voter))
+        && seen.podOf(voter)
+            .filter(pod -> pod.readiness() == Readiness.STEADY && !pod.terminating())
+            .map(pod -> seen.claims().get(pod.ordinal()))
+            .filter(claim -> !claim.terminating() && !claim.lost())
+            .isPresent();
   }
 
   private Set<MemberId> voters(Predicate<Peer> condition) {

@@ -61,6 +61,12 @@ public enum HealthReason implements Reason {
           + " server. [Allow expansion, or revert `storageSize`](../operate/production.md).",
       ReportedIn.DEGRADED,
       ReportedIn.VOLUMES_GROWN),
+  STORAGE_MOVE_REFUSED(
+      "StorageMoveRefused",
+      "A volume differs from the spec, and the operator may not or cannot [move its"
+          + " member](../operate/production.md#move-to-other-volumes). The message names the next"
+          + " step.",
+      ReportedIn.DEGRADED),
   REPLACEMENT_REFUSED(
       "ReplacementRefused",
       "The annotation `storage.sys/replace-member` names an unknown member, the majority"

@@ -147,9 +147,18 @@ public enum ProgressReason implements Reason {
       "[Healing](../repair/lost-member.md#healing) chose a member to replace.",
       ReportedIn.EVENTS),
   HEALING_ENDS("HealingEnds", "Healing has nothing left to do.", ReportedIn.EVENTS),
+  MOVING_STORAGE(
+      "MovingStorage",
+      "The operator tests a new volume, or waits before it moves the next member to one.",
+      ReportedIn.PROGRESSING),
+  VOLUMES_APPROVED(
+      "VolumesApproved",
+      "New claims now get the storage class and size of the spec.",
+      ReportedIn.EVENTS),
+  STORAGE_MOVED("StorageMoved", "A move to other volumes has ended.", ReportedIn.EVENTS),
   VOLUME_RELEASED(
       "VolumeReleased",
-      "Healing deleted a claim and kept its PersistentVolume.",
+      "Healing or a move of storage deleted a claim and kept its PersistentVolume.",
       ReportedIn.EVENTS),
   POD_FORCE_DELETED(
       "PodForceDeleted",

@@ -33,6 +33,7 @@ public final class ActionDescriptions {
       case Action.LimitDisruption _ -> ProgressReason.DISRUPTION_LIMITED;
       case Action.DeleteClaim _ -> ProgressReason.CLAIM_DELETED;
       case Action.ReleaseVolume _ -> ProgressReason.VOLUME_RELEASED;
+      case Action.ProbeVolume _, Action.DeleteProbe _ -> ProgressReason.MOVING_STORAGE;
       case Action.ForceDeletePod _ -> ProgressReason.POD_FORCE_DELETED;
       case Action.DeletePod _ -> ProgressReason.POD_RESTARTED;
       case Action.Annotate it -> it.reason();
@@ -78,6 +79,9 @@ public final class ActionDescriptions {
           "delete claim %s: %s".formatted(claim, why);
       case Action.ReleaseVolume(String claim, String _, String volume, String why) ->
           "delete claim %s and keep its PersistentVolume %s: %s".formatted(claim, volume, why);
+      case Action.ProbeVolume(var request) -> "test a volume with " + request.text();
+      case Action.DeleteProbe(String pod, String _) ->
+          "delete pod %s and the volume that it tested".formatted(pod);
       case Action.ForceDeletePod(String pod, String _, String why) ->
           "delete pod %s without waiting for its Kubernetes node: %s".formatted(pod, why);
       case Action.DeletePod(String pod, String _, var _, String why) ->

@@ -157,6 +157,8 @@ public final class ClusterEvents {
           Action.Apply _,
           Action.LimitDisruption _,
           Action.OwnClaim _,
+          Action.ProbeVolume _,
+          Action.DeleteProbe _,
           Action.LabelPod _,
           Action.CatchUp _,
           Action.TransferLeader _,

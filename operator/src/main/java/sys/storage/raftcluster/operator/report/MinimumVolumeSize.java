@@ -1,15 +1,13 @@
 package sys.storage.raftcluster.operator.report;
 
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
+import sys.storage.raftcluster.operator.workload.VolumeRequest;
 
 /**
  * Computes {@code status.storageSize}, the size of the members' smallest volume. The CRD rejects a
- * change of the spec to a smaller size, because volumes cannot shrink.
+ * change of the spec to a smaller size, unless {@code replaceVolumes} is set.
  */
 final class MinimumVolumeSize {
-
-  /** Ki, Mi, Gi and so on. */
-  private static final String UNITS = "KMGTP";
 
   private MinimumVolumeSize() {}
 
@@ -22,17 +20,8 @@ final class MinimumVolumeSize {
         .mapToLong(ObservedClaim::bytes)
         .min()
         .stream()
-        .mapToObj(MinimumVolumeSize::text)
+        .mapToObj(VolumeRequest::quantity)
         .findFirst()
         .orElse("");
-  }
-
-  private static String text(long bytes) {
-    int unit = 0;
-    while (bytes > 0 && bytes % 1024 == 0 && unit < UNITS.length()) {
-      bytes /= 1024;
-      unit++;
-    }
-    return unit == 0 ? Long.toString(bytes) : bytes + UNITS.substring(unit - 1, unit) + "i";
   }
 }

@@ -79,13 +79,12 @@ record BackupPodTemplate(RaftCluster cluster, DestinationSpec destination) {
     return new Names(cluster.getMetadata().getName());
   }
 
-  private PodSpec spec(Task task, String restartPolicy) {
-    RaftClusterSpec spec = cluster.getSpec();
+  /** Begins the spec of a pod that may run wherever a member may, with the same identity. */
+  static PodSpecBuilder besideMembers(RaftClusterSpec spec) {
     // There is no activeDeadlineSeconds: it does not cover a pod that is never scheduled, and it
     // would put the pod under other quotas than the members. The operator keeps the deadlines.
     var pod =
         new PodSpecBuilder()
-            .withRestartPolicy(restartPolicy)
             .withAutomountServiceAccountToken(false)
             .withEnableServiceLinks(false)
             .withTerminationGracePeriodSeconds(5L)
@@ -99,6 +98,12 @@ record BackupPodTemplate(RaftCluster cluster, DestinationSpec destination) {
     if (!spec.priorityClassName().isEmpty()) {
       pod.withPriorityClassName(spec.priorityClassName());
     }
+    return pod;
+  }
+
+  private PodSpec spec(Task task, String restartPolicy) {
+    RaftClusterSpec spec = cluster.getSpec();
+    PodSpecBuilder pod = besideMembers(spec).withRestartPolicy(restartPolicy);
     if (!destination.s3().serviceAccountName().isEmpty()) {
       pod.withServiceAccountName(destination.s3().serviceAccountName());
     }

@@ -13,11 +13,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterSpec;
+import sys.storage.raftcluster.api.RaftClusterStatus;
 
 /**
  * Builds the StatefulSet's claim templates. These templates are immutable, so existing ones are
  * kept and the operator updates each claim directly. The StatefulSet is recreated only for a new
- * storage class, which is allowed as long as no volume exists.
+ * storage class or a move of storage. A cluster that has data needs a {@link VolumeApproval} for
+ * that, so that a typing error reaches no new member and no read replica.
  */
 public final class ClaimTemplates {
 
@@ -27,10 +29,53 @@ public final class ClaimTemplates {
     return existing
         .map(set -> set.getSpec().getVolumeClaimTemplates())
         .filter(templates -> !templates.isEmpty())
-        .filter(
-            templates ->
-                storageClass(templates.getFirst()).equals(cluster.getSpec().storageClassName()))
+        .filter(templates -> isKept(cluster, VolumeRequest.of(templates.getFirst())))
         .orElseGet(() -> List.of(first(cluster)));
+  }
+
+  /** Whether the StatefulSet keeps the template that it has. */
+  public static boolean isKept(RaftCluster cluster, VolumeRequest template) {
+    if (isApproved(cluster)) {
+      return template.equals(VolumeRequest.of(cluster.getSpec()));
+    }
+    return hasData(cluster) || template.storageClass().equals(cluster.getSpec().storageClassName());
+  }
+
+  /** Everything besides the spec and the StatefulSet on which the templates depend. */
+  public static String inputs(RaftCluster cluster) {
+    return "%s %s %s".formatted(isApproved(cluster), hasData(cluster), readReplicaSize(cluster));
+  }
+
+  private static boolean isApproved(RaftCluster cluster) {
+    return VolumeApproval.of(cluster)
+        .filter(approval -> approval.request().equals(VolumeRequest.of(cluster.getSpec())))
+        .isPresent();
+  }
+
+  private static boolean hasData(RaftCluster cluster) {
+    return cluster.getStatus() != null && cluster.getStatus().configurationIndex() > 0;
+  }
+
+  /** The claim of a read replica, which waits for the same approval as those of the voters. */
+  static PersistentVolumeClaimSpec ofReadReplica(
+      RaftCluster cluster, Optional<StatefulSet> voters) {
+    return new PersistentVolumeClaimSpecBuilder(wanted(cluster))
+        .withStorageClassName(of(cluster, voters).getFirst().getSpec().getStorageClassName())
+        .editResources()
+        .addToRequests("storage", readReplicaSize(cluster))
+        .endResources()
+        .build();
+  }
+
+  private static Quantity readReplicaSize(RaftCluster cluster) {
+    Quantity wanted = Quantity.parse(cluster.getSpec().storageSize());
+    return Optional.ofNullable(cluster.getStatus())
+        .filter(_ -> cluster.getSpec().replaceVolumes() && !isApproved(cluster))
+        .map(RaftClusterStatus::storageSize)
+        .filter(current -> !current.isEmpty())
+        .map(Quantity::parse)
+        .filter(current -> current.compareTo(wanted) > 0)
+        .orElse(wanted);
   }
 
   /**
@@ -42,7 +87,7 @@ public final class ClaimTemplates {
     if (!isPending(claim)) {
       return false;
     }
-    String wanted = cluster.getSpec().storageClassName();
+    String wanted = storageClass(of(cluster, set).getFirst());
     return wanted.isEmpty()
         // The spec names no class, but the API server has put the default class into the claim, so
         // the two cannot be compared. Check instead whether the claim is older than the

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
@@ -37,7 +38,7 @@ final class ReadReplicaSets {
    *     voters nor read replicas
    */
   static StatefulSet build(
-      RaftCluster cluster, Names names, ObjectMeta metadata, PodTemplateSpec voters) {
+      RaftCluster cluster, Names names, ObjectMeta metadata, PodTemplateSpec voters, PersistentVolumeClaimSpec claim) {
     // A hibernating cluster has no leader to follow.
     int replicas = cluster.getSpec().replicas() == 0 ? 0 : cluster.getSpec().readReplicas();
     return new StatefulSetBuilder()
@@ -53,13 +54,13 @@ final class ReadReplicaSets {
         .withNewSelector()
         .withMatchLabels(Labels.readReplicas(names))
         .endSelector()
-        .withTemplate(template(cluster, names, voters))
+        .withTemplate(template(cluster, names, voters, claim))
         .endSpec()
         .build();
   }
 
   private static PodTemplateSpec template(
-      RaftCluster cluster, Names names, PodTemplateSpec voters) {
+      RaftCluster cluster, Names names, PodTemplateSpec voters, PersistentVolumeClaimSpec claim) {
     var labels = new LinkedHashMap<>(voters.getMetadata().getLabels());
     labels.putAll(Labels.readReplicas(names));
     List<Container> containers =
@@ -69,7 +70,7 @@ final class ReadReplicaSets {
                     container.getName().equals(Names.CONTAINER) ? node(container) : container)
             .toList();
     var volumes = new ArrayList<>(voters.getSpec().getVolumes());
-    volumes.add(data(cluster));
+    volumes.add(data(claim));
     Affinity affinity = cluster.getSpec().affinity();
     return new PodTemplateSpecBuilder(voters)
         .editMetadata()
@@ -94,12 +95,12 @@ final class ReadReplicaSets {
         .build();
   }
 
-  private static Volume data(RaftCluster cluster) {
+  private static Volume data(PersistentVolumeClaimSpec claim) {
     return new VolumeBuilder()
         .withName(PodTemplates.DATA)
         .withNewEphemeral()
         .withNewVolumeClaimTemplate()
-        .withSpec(ClaimTemplates.wanted(cluster))
+        .withSpec(claim)
         .endVolumeClaimTemplate()
         .endEphemeral()
         .build();

@@ -13,6 +13,7 @@ import sys.storage.harness.kubernetes.api.WriteOptions;
 import sys.storage.harness.kubernetes.controllers.ClaimController;
 import sys.storage.harness.kubernetes.controllers.Controller;
 import sys.storage.harness.kubernetes.controllers.DisruptionController;
+import sys.storage.harness.kubernetes.controllers.EphemeralVolumeController;
 import sys.storage.harness.kubernetes.controllers.GarbageCollector;
 import sys.storage.harness.kubernetes.controllers.StatefulSetController;
 import sys.storage.harness.kubernetes.json.Json;
@@ -43,6 +44,7 @@ final class ControlPlane {
         List.of(
             new GarbageCollector(api),
             new ClaimController(api, volumes),
+            new EphemeralVolumeController(api),
             new StatefulSetController(api),
             new DisruptionController(api));
     WriteOptions write = WriteOptions.by("setup");
@@ -56,6 +58,10 @@ final class ControlPlane {
         .putObject("annotations")
         .put("storageclass.kubernetes.io/is-default-class", "true");
     api.create(api.type("storageclasses"), "", storage, write);
+    ObjectNode other =
+        Json.object().put("provisioner", "local/directory").put("allowVolumeExpansion", true);
+    Json.child(other, "metadata").put("name", "fast");
+    api.create(api.type("storageclasses"), "", other, write);
   }
 
   private record Due(Controller controller, ObjectKey key) {}

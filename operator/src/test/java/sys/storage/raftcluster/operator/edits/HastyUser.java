@@ -3,10 +3,13 @@ package sys.storage.raftcluster.operator.edits;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import sys.storage.harness.kubernetes.api.Patch;
 import sys.storage.harness.kubernetes.api.ResourceApi.Part;
 import sys.storage.harness.kubernetes.api.WriteOptions;
 import sys.storage.harness.kubernetes.json.Json;
+import sys.storage.harness.kubernetes.json.Meta;
 
 /** A person who asks for what cannot be, reads what the cluster says, and corrects it. */
 public final class HastyUser {
@@ -68,6 +71,17 @@ public final class HastyUser {
                         Json.text(condition, "message")))
         .findFirst()
         .orElse("");
+  }
+
+  /** One field of each object of a kind, by the object's name. */
+  public SortedMap<String, String> lists(String plural, String pointer) {
+    var values = new TreeMap<String, String>();
+    cluster
+        .api
+        .list(cluster.api.type(plural), Optional.empty(), _ -> true)
+        .documents()
+        .forEach(object -> values.put(Meta.name(object), object.at(pointer).asText()));
+    return values;
   }
 
   /** Messages of the Warning events about the cluster. */

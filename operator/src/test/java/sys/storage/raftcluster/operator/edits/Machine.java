@@ -17,6 +17,7 @@ import sys.storage.harness.kubernetes.api.ResourceApi.Part;
 import sys.storage.harness.kubernetes.api.WriteOptions;
 import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.harness.kubernetes.json.Meta;
+import sys.storage.harness.kubernetes.resource.ResourceType;
 import sys.storage.raftcluster.operator.model.Members;
 
 /**
@@ -47,6 +48,7 @@ final class Machine {
 
   /** Ends what is deleted, and starts what can run; returns the UIDs of those that do. */
   SortedMap<Integer, String> run() {
+    runProbes();
     SortedMap<Integer, String> running = new TreeMap<>();
     for (ObjectNode pod : pods()) {
       if (Meta.isDeleting(pod)) {
@@ -60,6 +62,29 @@ final class Machine {
       }
     }
     return running;
+  }
+
+  /** A volume probe ends as soon as its claim is bound. */
+  private void runProbes() {
+    ResourceType type = api.type("pods");
+    for (ObjectNode pod :
+        api.list(type, Optional.of("default"), it -> Meta.name(it).startsWith("demo-probe-"))
+            .documents()) {
+      if (Meta.isDeleting(pod)) {
+        api.delete(type, "default", Meta.name(pod), DeleteOptions.immediately());
+      } else if (isBound(Meta.name(pod) + "-data")) {
+        api.modify(
+            type,
+            "default",
+            Meta.name(pod),
+            Part.STATUS,
+            object -> {
+              Json.child(object, "status").put("phase", "Succeeded");
+              return object;
+            },
+            WRITE);
+      }
+    }
   }
 
   /** Tells the API server how the pods are. */

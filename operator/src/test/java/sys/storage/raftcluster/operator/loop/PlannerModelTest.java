@@ -201,7 +201,7 @@ class PlannerModelTest {
 
   @Provide
   Arbitrary<List<Incident>> incidentsOnNodes() {
-    return lists(Incidents::anyOnNodes);
+    return lists(Incidents::anyWithMoves);
   }
 
   @Provide

@@ -1,7 +1,9 @@
 package sys.storage.raftcluster.operator.model;
 
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Optional;
 import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raftcluster.api.RaftClusterSpec;
 
 /** A claim; it stays, terminating, as long as its pod does. */
 final class FakeClaim {
@@ -10,6 +12,7 @@ final class FakeClaim {
   final MemberId member;
   boolean terminating;
   long bytes = 1 << 30;
+  String storageClass = "standard";
 
   /** Whether the operator has marked it. */
   boolean owned;
@@ -49,5 +52,12 @@ final class FakeClaim {
   void grow(long wanted) {
     bytes = wanted;
     writes++;
+  }
+
+  /** Whether the spec lets the operator give up this claim for another class or a smaller size. */
+  boolean isToMove(RaftClusterSpec spec) {
+    return spec.replaceVolumes()
+        && (!(spec.storageClassName().isEmpty() || spec.storageClassName().equals(storageClass))
+            || bytes > Quantity.parse(spec.storageSize()).getNumericalAmount().longValue());
   }
 }

@@ -14,6 +14,9 @@ public sealed interface Incident {
 
   record Storage(int gibibytes) implements Incident {}
 
+  /** Sets the class and the permission to move. Only that permission allows a smaller size. */
+  record Volumes(String storageClass, int gibibytes, boolean replace) implements Incident {}
+
   record Paused(boolean paused) implements Incident {}
 
   record RetainStorage(boolean retain) implements Incident {}

@@ -51,6 +51,19 @@ public final class Incidents {
     };
   }
 
+  /** Like {@link #anyOnNodes}, and the user begins moves of storage or takes them back. */
+  public static Incident anyWithMoves(RandomGenerator random) {
+    if (random.nextInt(20) > 0) {
+      return anyOnNodes(random);
+    }
+    List<String> classes = List.of("", "standard", "fast", "fast", FakeStorage.MISSING);
+    return new Incident.Series(
+        List.of(
+            new Incident.Volumes(
+                classes.get(random.nextInt(classes.size())), random.nextInt(1, 3), random.nextInt(4) > 0),
+            new Incident.Passes(random.nextInt(1, 16))));
+  }
+
   private static Incident ofNodes(RandomGenerator random) {
     int choice = random.nextInt(ORDINALS);
     return switch (random.nextInt(18)) {

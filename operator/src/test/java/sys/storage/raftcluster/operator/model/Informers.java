@@ -25,6 +25,7 @@ import sys.storage.raftcluster.operator.observe.PrimarySecret;
 import sys.storage.raftcluster.operator.observe.Readiness;
 import sys.storage.raftcluster.operator.workload.Labels;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
+import sys.storage.raftcluster.operator.workload.VolumeRequest;
 
 /**
  * What the operator reads of the objects. Pods and the budget are as they are; a watch that is
@@ -35,6 +36,7 @@ final class Informers {
   private final World world;
   private Optional<FakePieces.Facts> staleFacts = Optional.empty();
   private Optional<SortedMap<Integer, ObservedClaim>> staleClaims = Optional.empty();
+  private Map<String, VolumeRequest> staleRequests = Map.of();
   private boolean nodesReadable;
 
   Informers(World world) {
@@ -56,6 +58,7 @@ final class Informers {
 
   void freezeClaims() {
     staleClaims = Optional.of(claims());
+    staleRequests = world.storage.requests();
   }
 
   void catchUp() {
@@ -73,6 +76,7 @@ final class Informers {
 
   KubernetesObjects objects() {
     return new KubernetesObjects(workload(), pods(), staleClaims.orElseGet(this::claims))
+        .with(world.storage.observed(staleClaims.isPresent() ? staleRequests : world.storage.requests()))
         .with(nodesReadable ? topology() : ObservedTopology.UNKNOWN);
   }
 
@@ -131,6 +135,9 @@ final class Informers {
         .version(ManagedObject.DISRUPTION_BUDGET)
         .ifPresent(current -> versions.put(ManagedObject.DISRUPTION_BUDGET, current));
     RaftCluster cluster = world.resource.read();
+    if (world.storage.templateIsOutdated(cluster)) {
+      wrong.put(ManagedObject.STATEFUL_SET, "has another claim template");
+    }
     Optional<Map<String, String>> narrowed = Labels.servingMember(cluster);
     // The operator bypasses its cache while the Service must exclude former members.
     FakePieces.Facts service = narrowed.isPresent() ? world.pieces.facts() : facts;

@@ -88,7 +88,7 @@ final class ModelNode implements AdminApi, StandbyApi {
       boolean committed,
       Configuration configuration,
       List<NodeStatus.Peer> peers) {
-    return new NodeStatus(
+    var status = new NodeStatus(
         Member.of(disk.id),
         disk.state(),
         disk.clusterId,
@@ -116,6 +116,7 @@ final class ModelNode implements AdminApi, StandbyApi {
         Optional.empty(),
         Optional.empty(),
         Optional.empty());
+    return world.storage.dataBytes.map(status::withStateBytes).orElse(status);
   }
 
   @Override

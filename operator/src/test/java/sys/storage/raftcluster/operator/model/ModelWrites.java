@@ -89,6 +89,7 @@ public final class ModelWrites implements KubernetesWrites {
       }
       case STATEFUL_SET -> {
         world.rules.membersKeepTheirPods(world.pieces.replicas(), wantedReplicas);
+        world.storage.statefulSetIsWritten(owner);
         world.pieces.statefulSetIsWritten(wantedReplicas, owner.getMetadata().getGeneration());
       }
     }
@@ -98,6 +99,7 @@ public final class ModelWrites implements KubernetesWrites {
   public void deletePod(RaftCluster owner, String name, String uid, Optional<String> keptClaim) {
     world.rules.pausedIsLeftAlone("delete " + name);
     keptClaim.ifPresent(this::requireStays);
+    world.storage.podIsDeleted(uid);
     stop(uid, world::delete);
   }
 
@@ -184,6 +186,13 @@ public final class ModelWrites implements KubernetesWrites {
   public void publish(RaftCluster owner, ClusterEvent notice) {
     count++;
     notices.add(notice);
+  }
+
+  @Override
+  public void probeVolume(RaftCluster owner) {
+    world.rules.pausedIsLeftAlone("probe a volume");
+    count++;
+    world.storage.startProbe(owner);
   }
 
   private void requireStays(String name) {

@@ -32,6 +32,7 @@ public enum Rare {
   HIBERNATED("all pods had stopped because no replicas were wanted"),
   SCALED_BY_HAND("somebody scaled the StatefulSet by hand"),
   STORAGE_GROWN("more storage was asked for"),
+  STORAGE_MOVED("a disk was given up for another class or a smaller size"),
   REPLACED("a member was to be replaced"),
   FORCED("a member went on alone"),
   RECOVERY_REFUSED("a member was not to go on alone"),

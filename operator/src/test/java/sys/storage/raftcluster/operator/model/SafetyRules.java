@@ -272,6 +272,12 @@ final class SafetyRules {
     } else if (world.raft.configuration.contains(claim.member)
         && seen().configuration().contains(claim.member)
         && !mayBeGivenUp(claim)) {
+      Optional<Acting> mover = acting.filter(operator -> claim.isToMove(operator.spec));
+      if (mover.isPresent()) {
+        world.met(Rare.STORAGE_MOVED);
+        storageMovesKeepMajorities(claim.member, mover.get());
+        return;
+      }
       Acting healer =
           acting
               .filter(operator -> operator.spec.healing().asked())
@@ -282,6 +288,19 @@ final class SafetyRules {
                           "the claim of " + claim.member + " is deleted"));
       world.met(seen().live().contains(claim.member) ? Rare.VOTER_MOVED : Rare.HEALED);
       PlacementRules.healingKeepsMajorities(claim.member, seen(), healer.leaving);
+    }
+  }
+
+  /** A move of storage never lowers the healthy voters below a majority. */
+  private static void storageMovesKeepMajorities(MemberId member, Acting operator) {
+    var healthy = new TreeSet<>(operator.seen.caughtUp());
+    healthy.remove(member);
+    healthy.removeAll(operator.leaving);
+    if (!operator.seen.isQuorum(healthy)) {
+      throw new Broken(
+          "StorageMovesKeepMajorities",
+          "%s moves, and of %s only %s are healthy"
+              .formatted(member, operator.seen.configuration(), healthy));
     }
   }
 

@@ -4,6 +4,7 @@ import static sys.storage.raftcluster.api.Annotations.FORCE_NEW_CLUSTER;
 import static sys.storage.raftcluster.api.Annotations.REPLACE_MEMBER;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import sys.storage.harness.model.Specs;
@@ -29,6 +30,8 @@ public final class Sequence {
   private final NodeDisturbances nodes;
   private int replicas = 3;
   private int gibibytes = 1;
+  private String storageClass = "";
+  private boolean replaceVolumes;
   private boolean paused;
   private boolean retain;
   private boolean healing;
@@ -100,6 +103,12 @@ public final class Sequence {
           specify();
         }
       }
+      case Incident.Volumes(String wantedClass, int size, boolean replace) -> {
+        gibibytes = replace || replaceVolumes ? size : Math.max(size, gibibytes);
+        storageClass = wantedClass;
+        replaceVolumes = replace;
+        specify();
+      }
       case Incident.Paused(boolean now) -> {
         if (now && world.isJoint()) {
           world.met(Rare.PAUSED_IN_JOINT);
@@ -168,7 +177,14 @@ public final class Sequence {
       world.met(Rare.SPECIFIED_IN_JOINT);
     }
     RaftClusterSpec spec = Specs.asked(replicas, gibibytes, paused, retain);
+    if (asksForVolumes()) {
+      spec = Specs.edited(spec, Map.of("storageClassName", storageClass, "replaceVolumes", replaceVolumes));
+    }
     world.specify(healing ? Specs.healing(spec, HEAL_AFTER_SECONDS) : spec);
+  }
+
+  private boolean asksForVolumes() {
+    return replaceVolumes || !storageClass.isEmpty();
   }
 
   private void newTemplate(boolean runs) {
@@ -245,6 +261,11 @@ public final class Sequence {
     }
     paused = false;
     retain = false;
+    if (asksForVolumes()) {
+      storageClass = storageClass.equals(FakeStorage.MISSING) ? "fast" : storageClass;
+      replaceVolumes = true;
+      replicas = Math.max(3, replicas);
+    }
     if (replicas < 3 && world.claims.values().stream().anyMatch(claim -> claim.terminating)) {
       replicas = 3; // such a disk is replaced first, and one or two voters cannot spare it
     }
@@ -322,6 +343,11 @@ public final class Sequence {
         world.raft.voters().stream().filter(world::isLive).map(MemberId::name).toList(),
         wanted);
     require("pods", world.podCount(), replicas);
+    require("probe", world.storage.hasProbe(), false);
+    require(
+        "claims that have not moved",
+        world.claims.values().stream().filter(it -> it.isToMove(world.spec())).count(),
+        0L);
     require("claims left over", world.leftOver(), List.of());
     require("budget", world.maxUnavailable(), Optional.of(Math.max(1, (replicas - 1) / 2)));
     require("phase", world.status().phase(), Phase.READY);

@@ -33,6 +33,7 @@ public final class World {
   final SortedMap<Integer, FakeClaim> claims = new TreeMap<>();
   final StoredResource resource;
   public final StandbyModel standby = new StandbyModel();
+  public final FakeStorage storage = new FakeStorage(this);
   final FakeNodes nodes;
   final FakePieces pieces = new FakePieces();
   final Informers informers = new Informers(this);
@@ -155,6 +156,7 @@ public final class World {
     var member = new MemberId(names.pod(ordinal), new UUID(7, ++serial));
     raft.format(member);
     var claim = new FakeClaim(uid, member);
+    storage.provision(claim);
     rules.claimExists(claim.uid);
     return claim;
   }

@@ -55,6 +55,21 @@ final class PlannerMutants {
             in("plan.StandbyTransition", new Returns("isFencingPending", false))));
   }
 
+  /** The mutants that a move of storage reveals. */
+  static List<Mutant> ofStorage() {
+    return List.of(
+        mutant(
+            "a member moves while another is unhealthy",
+            "The second of three voters loses its disk.",
+            killedBy("StorageMovesKeepMajorities"),
+            in("plan.StorageMove", new Returns("unhealthyVoters", Optional.empty()))),
+        mutant(
+            "volumes are replaced without permission",
+            "A typing error that names another class deletes every disk.",
+            killedBy("MembersKeepTheirClaims"),
+            in("plan.StorageMove", new Returns("notPermitted", Optional.empty()))));
+  }
+
   /** The mutants that failing Kubernetes nodes and zones reveal. */
   static List<Mutant> ofNodes() {
     return List.of(
@@ -102,7 +117,7 @@ final class PlannerMutants {
             "healing deletes a volume although storage is to be retained",
             "The user has asked to keep every disk.",
             killedBy("RetainedClaimsStay"),
-            in("plan.Healing", new CallGives("deleteClaim", "retainStorage", false))));
+            in("plan.ClaimMaintenance", new CallGives("giveUp", "retainStorage", false))));
   }
 
   static List<Mutant> all() {

@@ -50,6 +50,17 @@ class PlannerMutantsTest {
     kill(mutant, SyncSeed.class, new SyncSeed());
   }
 
+  static Stream<Mutant> storageMutants() {
+    return PlannerMutants.ofStorage().stream();
+  }
+
+  @Tag("mutants")
+  @ParameterizedTest
+  @MethodSource("storageMutants")
+  void breaksTheStorageRuleThatItIsAbout(Mutant mutant) {
+    kill(mutant, StorageSeed.class, new StorageSeed());
+  }
+
   static Stream<Mutant> standbyMutants() {
     return PlannerMutants.ofStandbys().stream();
   }

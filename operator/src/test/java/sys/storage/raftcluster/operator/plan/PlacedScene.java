@@ -176,6 +176,7 @@ final class PlacedScene {
         requests,
         0,
         false,
+        DesiredVolumes.ANY,
         healAfter,
         it.cooldown());
   }

@@ -91,6 +91,7 @@ class ReadReplicasTest {
             asked.requests(),
             wanted,
             false,
+            DesiredVolumes.ANY,
             Optional.empty(),
         asked.cooldown()),
         new Observation(

@@ -111,6 +111,7 @@ final class StandbyScene {
         it.requests(),
         0,
         asked,
+        DesiredVolumes.ANY,
         Optional.empty(),
         it.cooldown());
   }

@@ -13,6 +13,7 @@ import sys.storage.harness.kubernetes.controllers.ClaimController;
 import sys.storage.harness.kubernetes.controllers.ControlLoop;
 import sys.storage.harness.kubernetes.controllers.Controller;
 import sys.storage.harness.kubernetes.controllers.DisruptionController;
+import sys.storage.harness.kubernetes.controllers.EphemeralVolumeController;
 import sys.storage.harness.kubernetes.controllers.EventExpiry;
 import sys.storage.harness.kubernetes.controllers.GarbageCollector;
 import sys.storage.harness.kubernetes.controllers.NamespaceController;
@@ -88,6 +89,7 @@ public final class LocalKubernetes implements AutoCloseable {
             new NamespaceController(api),
             new GarbageCollector(api),
             new ClaimController(api, volumes),
+            new EphemeralVolumeController(api),
             new StatefulSetController(api),
             new DisruptionController(api),
             new EventExpiry(api),

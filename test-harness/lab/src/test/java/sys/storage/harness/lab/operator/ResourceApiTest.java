@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import sys.storage.harness.lab.cluster.Cluster;
+import sys.storage.raftcluster.api.RaftCluster;
 
 /** What the API server accepts as a RaftCluster, and the sentences with which it refuses others. */
 final class ResourceApiTest {
@@ -267,9 +268,13 @@ final class ResourceApiTest {
     assertRefused(
         () -> change(server, namespace, "{storageSize: 512Mi, storageClassName: fast}"),
         "storageSize 512Mi is smaller than 1Gi");
-    for (String other : List.of("storageClassName: slow", "paused: false")) {
-      assertRefused(() -> change(server, namespace, other), "storageClassName cannot be changed");
-    }
+    // Only the operator knows the class in use, so it judges a change of the class.
+    change(server, namespace, "storageClassName: slow");
+    change(server, namespace, "{storageSize: 512Mi, replaceVolumes: true}");
+    // A rollback reverts size, class and permission together.
+    change(server, namespace, "{storageSize: 2Gi, storageClassName: slow, replaceVolumes: true}");
+    volumesHave(server, namespace, "2Gi");
+    change(server, namespace, "{storageSize: 1024Mi, storageClassName: fast}");
     // The operator may always say what it sees.
     volumesHave(server, namespace, "4Gi");
     change(server, namespace, "{storageSize: 1024Mi, storageClassName: fast, paused: true}");
