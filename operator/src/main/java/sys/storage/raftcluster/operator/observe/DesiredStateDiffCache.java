@@ -9,6 +9,7 @@ import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.workload.ClaimTemplates;
 import sys.storage.raftcluster.operator.workload.Labels;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
+import sys.storage.raftcluster.operator.workload.MemoryGuard;
 
 /**
  * Caches the last comparison of each object with its desired state. The comparison is the most
@@ -44,9 +45,10 @@ public final class DesiredStateDiffCache {
       boolean certified,
       Supplier<Optional<String>> compare) {
     String versions =
-        "%d %s %s %s %s %s"
+        "%d %d %s %s %s %s %s"
             .formatted(
                 cluster.getMetadata().getGeneration(),
+                MemoryGuard.recordedData(cluster),
                 ClaimTemplates.inputs(cluster),
                 Labels.servingMember(cluster),
                 found.getMetadata().getResourceVersion(),

@@ -35,6 +35,7 @@ import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.Drift;
 import sys.storage.raftcluster.operator.workload.Labels;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
+import sys.storage.raftcluster.operator.workload.MemoryGuard;
 import sys.storage.raftcluster.operator.workload.Names;
 import sys.storage.raftcluster.operator.workload.Ownership;
 import sys.storage.raftcluster.operator.workload.PodMetadata;
@@ -125,7 +126,7 @@ public record KubernetesObjects(
             mislabelled(cluster, names, pieces, all),
             former(cluster, names, pieces, pods, claims, memory),
             CreationFailures.latest(set, pods, events),
-            ObservedRollout.of(pieces.values(), claims),
+            ObservedRollout.of(pieces.values(), claims, MemoryGuard.reduction(cluster, set)),
             memory,
             now),
         pods(cluster, names::ordinal, set, pods, podEvents, now),

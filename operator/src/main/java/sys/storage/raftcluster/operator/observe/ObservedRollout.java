@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import sys.storage.raftcluster.operator.workload.MemoryReduction;
 
 /**
  * How far Kubernetes has carried out what the operator wrote.
@@ -14,17 +15,18 @@ import java.util.Optional;
  * @param templatePending whether a StatefulSet has a spec that its controller has not seen. No pod
  *     counts as outdated until then, although it may be
  * @param capacities the real size of each claim's volume in bytes, by the claim's name
+ * @param memory the spec's update, if it may leave the members less memory
  */
-public record ObservedRollout(boolean templatePending, Map<String, Long> capacities) {
+public record ObservedRollout(boolean templatePending, Map<String, Long> capacities, Optional<MemoryReduction> memory) {
   /** Kubernetes has nothing left to do. */
-  public static final ObservedRollout COMPLETE = new ObservedRollout(false, Map.of());
+  public static final ObservedRollout COMPLETE = new ObservedRollout(false, Map.of(), Optional.empty());
 
   public ObservedRollout {
     capacities = Map.copyOf(capacities);
   }
 
   static ObservedRollout of(
-      Collection<HasMetadata> objects, Collection<PersistentVolumeClaim> claims) {
+      Collection<HasMetadata> objects, Collection<PersistentVolumeClaim> claims, Optional<MemoryReduction> memory) {
     var capacities = new HashMap<String, Long>();
     for (PersistentVolumeClaim claim : claims) {
       Optional.ofNullable(claim.getStatus())
@@ -35,6 +37,7 @@ public record ObservedRollout(boolean templatePending, Map<String, Long> capacit
     return new ObservedRollout(
         objects.stream()
             .anyMatch(it -> it instanceof StatefulSet set && !KubernetesObjects.isObserved(set)),
-        capacities);
+        capacities,
+        memory);
   }
 }

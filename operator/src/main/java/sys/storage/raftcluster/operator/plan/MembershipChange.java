@@ -195,7 +195,8 @@ final class MembershipChange {
           .map(text -> Action.Hold.asBefore(HoldReason.WAITING_FOR_PODS, text));
     }
     return Optional.of(
-        ChangePreconditions.refused(situation, next, situation.configuration().learners())
+        UpdateOrder.updateFirst(situation)
+            .or(() -> ChangePreconditions.refused(situation, next, situation.configuration().learners()))
             .or(() -> ChangePreconditions.tooEarly(situation))
             .or(() -> confirmCaughtUp(situation, next))
             .or(() -> ChangePreconditions.transferLeader(situation, next))

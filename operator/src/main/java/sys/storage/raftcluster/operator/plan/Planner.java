@@ -15,6 +15,7 @@ import sys.storage.raftcluster.operator.observe.Observation;
  *   <li>{@link PodRules} give each member a pod that can start.
  *   <li>{@link QuorumRules} get the cluster a leader and a single set of voters, or hibernate it.
  *   <li>{@link ChangeRules} replace, add, remove and restart the members of such a cluster.
+ *   <li>An update is refused, and nothing else can be done: say so ({@link MemoryFit}).
  * </ol>
  *
  * <p>If the operator is killed at any point, its next instance resumes from what it observes.
@@ -39,6 +40,10 @@ public final class Planner {
 
   /** What to do next if the cluster is not paused, or what a pause holds back. */
   public static Action unpaused(DesiredState desired, Observation seen, Instant now) {
+    return MemoryFit.reported(seen, firstRule(desired, seen, now));
+  }
+
+  private static Action firstRule(DesiredState desired, Observation seen, Instant now) {
     return ObjectRules.next(desired, seen, now)
         .orElseGet(() -> PodRules.labelWhileIdle(seen, members(desired, seen, now)));
   }

@@ -20,7 +20,7 @@ import sys.storage.raft.core.configuration.MemberId;
 public final class QuorumArithmetic {
 
   /** A cluster with this many voters or fewer loses its majority when one voter fails. */
-  private static final int FEW = 2;
+  static final int FEW = 2;
 
   private QuorumArithmetic() {}
 

@@ -17,10 +17,15 @@ final class RollingUpdate {
   private RollingUpdate() {}
 
   static Optional<Action> next(Situation situation) {
+    if (MemoryFit.isOutgrown(situation.seen())) {
+      return Optional.empty();
+    }
     Configuration configuration = situation.configuration();
     return situation.seen().pods().values().stream()
         .filter(pod -> pod.outdated() && !pod.terminating())
         .filter(pod -> !MemberPodLifecycle.endsItsDisk(situation.seen(), pod))
+        .filter(pod -> !UpdateOrder.growsFirst(situation, pod))
+        .filter(pod -> !UpdateOrder.leavesAfterUpdate(situation, pod))
         .min(Comparator.comparingInt(pod -> rank(situation, pod)))
         .map(
             pod -> {

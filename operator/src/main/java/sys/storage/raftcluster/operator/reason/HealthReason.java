@@ -43,6 +43,11 @@ public enum HealthReason implements Reason {
           + " are gone, see [recovery](../repair/lost-majority.md).",
       ReportedIn.READY,
       ReportedIn.DEGRADED),
+  MEMORY_TOO_SMALL(
+      "MemoryTooSmall",
+      "The spec lowers the memory below what the data needs, so the pods keep their former"
+          + " template. Set the size that the message names, or delete keys.",
+      ReportedIn.DEGRADED),
   SCALE_IN_REFUSED(
       "ScaleInRefused",
       "Too few of the remaining voters are healthy to form a majority. Bring the unhealthy"

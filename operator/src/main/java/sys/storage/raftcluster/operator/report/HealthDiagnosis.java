@@ -44,6 +44,7 @@ final class HealthDiagnosis {
   static Optional<Trouble> troubles(ReportInputs it) {
     return impairment(it)
         .or(() -> auth(it))
+        .or(() -> held(it))
         .or(() -> growthRefused(it))
         .or(() -> StandbyReport.trouble(it))
         .or(() -> limitsTooLow(it));
@@ -70,7 +71,8 @@ final class HealthDiagnosis {
   /** Returns a problem that impairs the members, or soon may. Refused volume growth is excluded. */
   static Optional<Trouble> impairment(ReportInputs it) {
     return failed(it)
-        .or(() -> held(it))
+        // A refused update leaves the members as they are.
+        .or(() -> held(it).filter(held -> !held.reason().equals(HealthReason.MEMORY_TOO_SMALL)))
         .filter(trouble -> !(trouble.reason() instanceof AuthReason))
         .or(() -> namesTaken(it))
         .or(() -> repairsRefused(it))

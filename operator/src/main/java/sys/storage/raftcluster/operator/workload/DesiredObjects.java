@@ -87,8 +87,8 @@ public final class DesiredObjects {
     return annotations.isEmpty() ? Digest.of(plain) : Digest.of(Digest.of(plain) + annotations);
   }
 
-  private PinnedPodTemplate rolled() {
-    return PinnedPodTemplate.of(cluster, names, existing, tls);
+  private MemoryGuard.Choice rolled() {
+    return MemoryGuard.choose(cluster, names, existing, tls);
   }
 
   /**

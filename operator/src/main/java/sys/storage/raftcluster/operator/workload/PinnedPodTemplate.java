@@ -120,6 +120,11 @@ record PinnedPodTemplate(PodTemplateSpec template, String wish, String restartWi
         .map(JSON::asJson);
   }
 
+  /** Returns the StatefulSet's template as text, if possible without what others have added. */
+  static String inUse(StatefulSet set, PodTemplateSpec newest) {
+    return applied(set, tree(newest)).orElseGet(() -> JSON.asJson(set.getSpec().getTemplate()));
+  }
+
   private static Map<?, ?> tree(PodTemplateSpec template) {
     return JSON.convertValue(template, Map.class);
   }

@@ -21,7 +21,7 @@ final class StatefulSets {
       ObjectMeta metadata,
       int replicas,
       Optional<StatefulSet> existing,
-      PinnedPodTemplate rolled) {
+      MemoryGuard.Choice rolled) {
     return new StatefulSetBuilder()
         .withMetadata(metadata)
         .withNewSpec()
@@ -43,7 +43,11 @@ final class StatefulSets {
         .withMatchLabels(Labels.selector(names.cluster()))
         .endSelector()
         .withTemplate(rolled.template())
-        .withVolumeClaimTemplates(ClaimTemplates.of(cluster, existing))
+        .withVolumeClaimTemplates(
+            // Other claim templates need a new StatefulSet, which would lose the kept pod template.
+            rolled.refusesUpdate()
+                ? existing.orElseThrow().getSpec().getVolumeClaimTemplates()
+                : ClaimTemplates.of(cluster, existing))
         .endSpec()
         .build();
   }

@@ -17,11 +17,11 @@ import sys.storage.raftcluster.operator.observe.AdminClients;
 import sys.storage.raftcluster.operator.observe.NodeObserver;
 
 /** The operator without threads and sockets, and the resource as an API server serves it. */
-final class TestOperator {
+public final class TestOperator {
 
   private TestOperator() {}
 
-  static RaftClusterReconciler of(KubernetesWrites writes, AdminClients nodes, Clock clock) {
+  public static RaftClusterReconciler of(KubernetesWrites writes, AdminClients nodes, Clock clock) {
     var drawn = new AtomicLong();
     return new RaftClusterReconciler(
         new Reconciliation(
@@ -35,7 +35,7 @@ final class TestOperator {
         clock);
   }
 
-  static ResourceTypes types() throws IOException {
+  public static ResourceTypes types() throws IOException {
     return EditedCluster.types(
         new ObjectMapper(new YAMLFactory())
             .readTree(Path.of("../manifests/crd/raftclusters.storage.sys.yaml").toFile()));

@@ -3,6 +3,7 @@ package sys.storage.raftcluster.operator.model;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.UnaryOperator;
 import sys.storage.harness.model.Specs;
@@ -65,6 +66,11 @@ public final class Members {
     return world.claims.containsKey(ordinal)
         && !world.isJoint()
         && world.isSpare(world.claim(ordinal));
+  }
+
+  /** Sets the size of the data. */
+  public void store(long bytes) {
+    world.storage.dataBytes = Optional.of(bytes);
   }
 
   public StandbyModel standby() {

@@ -210,9 +210,19 @@ final class SafetyRules {
       boolean replaced = world.claim(pod.ordinal).terminating;
       if (seen.caughtUp().contains(member) && !replaced) { // else it was ordered, or may be a cure
         oneVoterAtATime(member, seen);
+        growthComesFirst(member, seen);
       }
       leadersHandOver(member, seen);
       restarted.add(member);
+    }
+  }
+
+  private void growthComesFirst(MemberId member, Truth seen) {
+    if (seen.configuration().voters().size() <= 2 && wantedReplicas() > 2) {
+      throw new Broken(
+          "GrowthComesFirst",
+          "the restart of %s ends the quorum, although %d voters are wanted"
+              .formatted(member, wantedReplicas()));
     }
   }
 

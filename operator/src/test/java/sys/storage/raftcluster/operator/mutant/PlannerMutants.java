@@ -120,6 +120,21 @@ final class PlannerMutants {
             in("plan.ClaimMaintenance", new CallGives("giveUp", "retainStorage", false))));
   }
 
+  /** The mutants that a change of the members' memory reveals. */
+  static List<Mutant> ofUpdates() {
+    return List.of(
+        mutant(
+            "a refused template is written to the StatefulSet",
+            "The operator restarts no pod, but Kubernetes gives the template to an evicted one.",
+            killedBy("PodsHoldTheData"),
+            in("workload.MemoryGuard", new CallGives("choose", "isRefusedFor", false))),
+        mutant(
+            "a cluster shrinks before it is updated",
+            "The restart of the only voter stops all writes.",
+            killedBy("UpdateComesBeforeScaleIn"),
+            in("plan.UpdateOrder", new Returns("updateFirst", Optional.empty()))));
+  }
+
   static List<Mutant> all() {
     return List.of(
         mutant(
@@ -128,6 +143,11 @@ final class PlannerMutants {
             killedBy("VotersLeaveForAReason"),
             in("plan.Situation", new CallGives("silent", "named", Optional.empty())),
             in("plan.NextVoters", new CallGives("of", "named", Optional.empty()))),
+        mutant(
+            "a restart passes a waiting scale-out",
+            "The only voter stops while its new peers start.",
+            killedBy("GrowthComesFirst"),
+            in("plan.UpdateOrder", new Returns("growsFirst", false))),
         mutant(
             "a leader of the past is believed",
             "A partition has deposed it, and its view is of the past (strimzi #10941).",

@@ -28,6 +28,17 @@ class PlannerMutantsTest {
     kill(mutant, PlannerSeed.class, new PlannerSeed());
   }
 
+  static Stream<Mutant> updateMutants() {
+    return PlannerMutants.ofUpdates().stream();
+  }
+
+  @Tag("mutants")
+  @ParameterizedTest
+  @MethodSource("updateMutants")
+  void breaksTheUpdateRuleThatItIsAbout(Mutant mutant) {
+    kill(mutant, UpdateSeed.class, new UpdateSeed());
+  }
+
   static Stream<Mutant> nodeMutants() {
     return PlannerMutants.ofNodes().stream();
   }

@@ -33,6 +33,21 @@ class NewTemplateTest {
   }
 
   @Test
+  void restartsOnlyTheRemainingVotersBeforeAScaleInToTwo() {
+    assertThat(new Scene().wanted(2).outdated(1).outdated(2).plan())
+        .isInstanceOfSatisfying(
+            Action.DeletePod.class, delete -> assertThat(delete.pod()).isEqualTo("demo-1"));
+    holds(new Scene().wanted(2).outdated(2).noPod(1), HoldReason.WAITING_FOR_PODS);
+  }
+
+  @Test
+  void aLeavingVoterThatIsDownDoesNotBlockTheScaleIn() {
+    assertThat(new Scene().wanted(2).outdated(1).noPod(2).plan())
+        .isEqualTo(new Scene().wanted(2).noPod(2).plan())
+        .isNotInstanceOf(Action.Hold.class);
+  }
+
+  @Test
   void waitsWhileAnotherMemberIsUnhealthy() {
     holds(new Scene().outdated(1).notHeard(member(2)), HoldReason.RESTART_DEFERRED);
     holds(new Scene().outdated(1).lags(member(2)), HoldReason.RESTART_DEFERRED);

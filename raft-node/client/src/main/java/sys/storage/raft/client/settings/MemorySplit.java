@@ -19,6 +19,12 @@ public record MemorySplit(long heap, long data) {
   /** The split of a lower limit exceeds that limit. */
   public static final long SMALLEST_LIMIT = SMALLEST_HEAP + SMALLEST_DATA + SMALLEST_RESERVE;
 
+  /** The least direct memory with which a member starts. */
+  public static final long LEAST_DATA = 20;
+
+  /** The sizes in the member's {@code jvm.options}, which apply without a limit. */
+  public static final MemorySplit DEFAULTS = new MemorySplit(256, 1024);
+
   public static MemorySplit of(long limit) {
     long spare = limit - SMALLEST_RESERVE - SMALLEST_DATA;
     long heap = Math.clamp(Math.min(limit * 3 / 8, spare), SMALLEST_HEAP, LARGEST_HEAP);
@@ -32,5 +38,20 @@ public record MemorySplit(long heap, long data) {
 
   public boolean fits(long limit) {
     return heap + data + reserve(limit) <= limit;
+  }
+
+  /** Predicts the sizes of a member that is given these sizes under a limit of its own. */
+  public MemorySplit loweredTo(long limit) {
+    long room = limit - reserve(limit);
+    long lowered = Math.min(heap, Math.max(of(limit).heap, room - data));
+    return new MemorySplit(lowered, Math.min(data, Math.max(LEAST_DATA, room - lowered)));
+  }
+
+  /**
+   * Predicts the size of the state at which a member is full. A sixteenth of the direct memory is
+   * for I/O. Of the rest, an eighth and 12 MiB stay free for deletions and commands in flight.
+   */
+  public long capacity() {
+    return Math.max(0, data * 15 * 7 / (16 * 8) - 12);
   }
 }

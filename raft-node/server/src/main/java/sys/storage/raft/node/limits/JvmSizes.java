@@ -13,9 +13,6 @@ import sys.storage.raft.client.settings.MemorySplit;
  */
 record JvmSizes(OptionalLong heap, OptionalLong data, OptionalLong processors) {
 
-  /** The sizes in {@code jvm.options}. */
-  static final MemorySplit DEFAULTS = new MemorySplit(256, 1024);
-
   static final String HEAP = "-Xmx";
   static final String DATA = "-XX:MaxDirectMemorySize=";
   static final String PROCESSORS = "-XX:ActiveProcessorCount=";
@@ -23,8 +20,8 @@ record JvmSizes(OptionalLong heap, OptionalLong data, OptionalLong processors) {
   /** Parses the options, because the JVM reports a rounded heap, which may seem not to fit. */
   static JvmSizes of(List<String> options) {
     return new JvmSizes(
-        explicit(values(options, HEAP, "-XX:MaxHeapSize="), DEFAULTS.heap()),
-        explicit(values(options, DATA), DEFAULTS.data()),
+        explicit(values(options, HEAP, "-XX:MaxHeapSize="), MemorySplit.DEFAULTS.heap()),
+        explicit(values(options, DATA), MemorySplit.DEFAULTS.data()),
         values(options, PROCESSORS).reversed().stream()
             .limit(1)
             .mapToLong(Long::longValue)
@@ -39,7 +36,7 @@ record JvmSizes(OptionalLong heap, OptionalLong data, OptionalLong processors) {
   }
 
   MemorySplit memory() {
-    return new MemorySplit(heap.orElse(DEFAULTS.heap()), data.orElse(DEFAULTS.data()));
+    return new MemorySplit(heap.orElse(MemorySplit.DEFAULTS.heap()), data.orElse(MemorySplit.DEFAULTS.data()));
   }
 
   boolean setsMemory() {

@@ -17,9 +17,6 @@ record Sizing(CgroupLimits limits, List<String> options, int visibleProcessors) 
   /** Separates the options that the process was started with from the corrections. */
   private static final String CORRECTED = "-Draft.fittedToCgroup=true";
 
-  /** The least direct memory with which a member starts, in MiB. */
-  private static final long LEAST_DATA = 20;
-
   /** Returns the options to append; none if the JVM is right, or has already been corrected. */
   List<String> corrections() {
     if (options.contains(CORRECTED)) {
@@ -69,8 +66,8 @@ record Sizing(CgroupLimits limits, List<String> options, int visibleProcessors) 
     long usualHeap = MemorySplit.of(limit).heap();
     long mostData = room;
     if (limits.memoryIsShared()) {
-      usualHeap = Math.min(usualHeap, JvmSizes.DEFAULTS.heap());
-      mostData = JvmSizes.DEFAULTS.data();
+      usualHeap = Math.min(usualHeap, MemorySplit.DEFAULTS.heap());
+      mostData = MemorySplit.DEFAULTS.data();
     }
     // The heap gives way first, because the member may already hold the data. An explicit heap
     // keeps its usual part, since both sizes may come from a limit that has been lowered.
@@ -83,8 +80,8 @@ record Sizing(CgroupLimits limits, List<String> options, int visibleProcessors) 
     } else if (besideData >= MemorySplit.SMALLEST_HEAP) {
       heap = Math.min(usualHeap, besideData);
     }
-    long data = asked.data().orElse(Math.max(LEAST_DATA, mostData));
-    return new MemorySplit(heap, Math.min(data, Math.max(LEAST_DATA, room - heap)));
+    long data = asked.data().orElse(Math.max(MemorySplit.LEAST_DATA, mostData));
+    return new MemorySplit(heap, Math.min(data, Math.max(MemorySplit.LEAST_DATA, room - heap)));
   }
 
   /** An explicit count may exceed the CPU quota, which slows a member but does not end it. */

@@ -40,6 +40,7 @@ class ManyWritersTest {
       assertThat(writeAll(node)).isEqualTo(revisions);
       assertThat(revisions).doesNotHaveDuplicates();
       assertThat(ok(node.admin().status(false)).revision()).isEqualTo(WRITERS);
+      assertThat(ok(node.admin().status(false)).stateBytes().orElseThrow()).isPositive();
     }
   }
 

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sys.storage.raft.client.settings.MemorySplit;
+import sys.storage.raft.node.memory.ProcessLimits;
 import sys.storage.raft.node.remedy.Remedy;
+import sys.storage.raft.node.state.settings.MemoryLimit;
 
 class SizingTest {
 
@@ -23,6 +25,16 @@ class SizingTest {
         Files.readAllLines(
             Path.of(
                 System.getProperty("project.root"), "raft-node/server/src/main/image/jvm.options"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"384, 144, 112", "384, 144, 900", "1024, 900, 512", "1024, 96, 900", "200, 64, 64"})
+  void theOperatorPredictsWhenAMemberIsFull(long limit, long heap, long data) {
+    String options = "-Xmx%dm -XX:MaxDirectMemorySize=%dm".formatted(heap, data);
+    MemorySplit running = corrected(sizing(memory(limit, false), options, 2)).running();
+    var process = new ProcessLimits(running.heap() << 20, running.data() << 20, 0, 0);
+    assertThat(new MemorySplit(heap, data).loweredTo(limit).capacity())
+        .isEqualTo(MemoryLimit.fullAt(process.stateBytes()) >> 20);
   }
 
   @ParameterizedTest
