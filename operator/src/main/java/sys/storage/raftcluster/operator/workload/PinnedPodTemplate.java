@@ -54,6 +54,10 @@ record PinnedPodTemplate(PodTemplateSpec template, String wish, String restartWi
             text ->
                 new PinnedPodTemplate(
                     JSON.unmarshal(text, PodTemplateSpec.class), wish, restartWish, Optional.of(text)))
+        // An earlier operator may have seen this generation, and ignored its spec.auth.
+        .filter(
+            former ->
+                PodTemplates.requiresAuth(former.template()) == cluster.getSpec().auth().asked())
         // Discard a template that was restored from a backup of another namespace.
         .filter(
             former ->

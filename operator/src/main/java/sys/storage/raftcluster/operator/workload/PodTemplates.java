@@ -51,6 +51,7 @@ final class PodTemplates {
   private static final String ADMIN = "admin-secrets";
   private static final String ADMIN_DIRECTORY = "/etc/raft-node/admin";
 
+  private static final String REQUIRE_AUTH = "--require-auth=true";
   private static final long NON_ROOT = 65532;
 
   private PodTemplates() {}
@@ -108,6 +109,11 @@ final class PodTemplates {
         .build();
   }
 
+  static boolean requiresAuth(PodTemplateSpec template) {
+    return template.getSpec().getContainers().stream()
+        .anyMatch(container -> container.getArgs().contains(REQUIRE_AUTH));
+  }
+
   private static Container container(RaftCluster cluster, Names names) {
     RaftClusterSpec spec = cluster.getSpec();
     return new ContainerBuilder()
@@ -115,7 +121,7 @@ final class PodTemplates {
         .withImage(spec.image())
         .withImagePullPolicy("IfNotPresent")
         // An earlier release exits on this flag. It would ignore a variable, and serve everybody.
-        .withArgs(spec.auth().asked() ? List.of("--require-auth=true") : List.of())
+        .withArgs(spec.auth().asked() ? List.of(REQUIRE_AUTH) : List.of())
         .withPorts(
             port("client", Ports.CLIENT), port("peer", Ports.PEER), port("admin", Ports.ADMIN))
         .withEnv(environment(cluster, names))

@@ -12,9 +12,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import sys.storage.harness.model.Specs;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterSpec;
 
@@ -93,6 +95,16 @@ class PinnedPodTemplateTest {
     RaftCluster restored = cluster(1, "local/pause:1");
     restored.getMetadata().setNamespace("staging");
     assertThat(template(write(restored, taken))).isEqualTo(template(write(restored)));
+  }
+
+  @Test
+  void theTemplateFollowsSpecAuthEvenIfAnEarlierOperatorHasIgnoredIt() {
+    RaftCluster guarded = cluster(1, "local/pause:1");
+    var auth = Map.of("rootPasswordSecret", Map.of("name", "root"));
+    guarded.setSpec(Specs.edited(guarded.getSpec(), Map.of("auth", auth)));
+    StatefulSet set = write(guarded, earlier);
+    assertThat(node(set).getArgs()).containsExactly("--require-auth=true");
+    assertThat(node(write(cluster(2, "local/pause:1"), set)).getArgs()).isEmpty();
   }
 
   @Test

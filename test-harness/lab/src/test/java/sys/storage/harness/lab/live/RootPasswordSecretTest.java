@@ -95,6 +95,7 @@ class RootPasswordSecretTest {
       var request =
           HttpRequest.newBuilder(api.resolve("/kv/k"))
               .header("Authorization", new Login("root", password).authorization())
+              .header("Content-Type", "application/octet-stream")
               .PUT(HttpRequest.BodyPublishers.ofString("v"));
       codes.add(http.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode());
     }
