@@ -12,6 +12,7 @@ import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.observe.MemberReports;
 import sys.storage.raftcluster.operator.reason.BackupReason;
 import sys.storage.raftcluster.operator.workload.BackupPods;
+import sys.storage.raftcluster.operator.workload.Names;
 
 /** Derives the condition {@code LogArchived} from what the archive pod has told the members. */
 final class ArchiveEvidence {
@@ -64,13 +65,14 @@ final class ArchiveEvidence {
     }
     return Finding.no(
         BackupReason.ARCHIVE_LAGS,
-        "%s; see kubectl logs -n %s %s"
+        "%s; see kubectl logs -n %s %s -c %s"
             .formatted(
                 progress
                     .map(it -> "the archive may lack the writes after " + it.until())
                     .orElse("no member that answers the operator knows of progress of the archive"),
                 cluster.getMetadata().getNamespace(),
-                BackupPods.archiveNameFor(cluster)));
+                BackupPods.archiveNameFor(cluster),
+                Names.CONTAINER));
   }
 
   private static boolean isRecent(Duration delay) {

@@ -8,6 +8,7 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raftcluster.api.Annotations;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedTopology;
+import sys.storage.raftcluster.operator.observe.ObservedVolume;
 import sys.storage.raftcluster.operator.reason.HealthReason;
 import sys.storage.raftcluster.operator.report.HealthDiagnosis.Trouble;
 
@@ -41,7 +42,7 @@ final class LostVolumes {
   private static boolean isGone(ObservedTopology topology, ObservedClaim claim) {
     return claim.lost()
         || (topology.unreadable().isEmpty()
-            && topology.volumeOf(claim).filter(it -> it.local() && it.nodes().isEmpty()).isPresent());
+            && topology.volumeOf(claim).filter(ObservedVolume::lacksHost).isPresent());
   }
 
   private static String remedy(ReportInputs it, int voters, int lost) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -277,5 +278,23 @@ class BackupObstaclesTest {
     assertThat(world.condition("Restored")).startsWith(expected);
     assertThat(world.events).filteredOn(it -> it.reason().text().startsWith("Restore")).hasSize(1);
     assertThat(world.store.find(PODS, "demo-restore")).isEmpty();
+  }
+
+  @Test
+  void toolsCanWaitForABackup() {
+    assertThat(waitConditions("first")).containsExactly("UpToDate");
+    world.obstacles.add(BackupObstacle.FULL_QUOTA);
+    world.order("second", false);
+    world.steps(2);
+    assertThat(waitConditions("second")).containsExactly("Reconciling");
+    world.step(Duration.ofDays(1));
+    assertThat(waitConditions("second")).containsExactly("Stalled");
+  }
+
+  private Stream<String> waitConditions(String name) {
+    ObjectNode backup = world.store.find(BACKUPS, name).orElseThrow();
+    assertThat(backup.at("/status/observedGeneration").asLong()).isEqualTo(1);
+    return Stream.of("UpToDate", "Reconciling", "Stalled")
+        .filter(type -> BackupWorld.condition(backup, type).startsWith("True"));
   }
 }

@@ -36,6 +36,7 @@ import sys.storage.harness.kubernetes.store.ObjectStore;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.loop.RaftClusterReconciler;
 import sys.storage.raftcluster.operator.model.Members;
+import sys.storage.raftcluster.operator.model.ToolVerdict;
 import sys.storage.raftcluster.operator.observe.AdminClients;
 
 /** One RaftCluster named demo with everything around it; each pass takes two seconds. */
@@ -60,6 +61,7 @@ public final class EditedCluster {
   private final Map<String, HasMetadata> typed = new HashMap<>();
   private Optional<KubernetesClientException> failure = Optional.empty();
   private boolean watches = true;
+  private boolean kubernetesStopped;
   private int passes;
   private Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
 
@@ -146,12 +148,36 @@ public final class EditedCluster {
     world();
     Optional<ObjectNode> found = resource();
     if (found.isPresent() && operator.isPresent()) {
+      boolean waiting = verdict() != ToolVerdict.CURRENT;
       reconcile(operator.get(), found.get());
+      if (waiting && verdict() == ToolVerdict.CURRENT) {
+        WaitingTool.check(this);
+      }
     }
     world();
   }
 
+  ToolVerdict verdict() {
+    return resource()
+        .map(found -> typed(found, RaftCluster.class))
+        .map(it -> ToolVerdict.of(it.getMetadata().getGeneration(), it.getStatus()))
+        .orElse(ToolVerdict.IN_PROGRESS);
+  }
+
+  /** Stops or resumes the controllers and the kubelet. The API server keeps working. */
+  public void stopKubernetes(boolean stopped) {
+    kubernetesStopped = stopped;
+  }
+
+  /** Lets time pass in which nothing happens. */
+  public void skip(Duration time) {
+    now = now.plus(time);
+  }
+
   private void world() throws InterruptedException {
+    if (kubernetesStopped) {
+      return;
+    }
     plane.settle();
     SortedMap<Integer, String> running = machine.run();
     plane.settle();

@@ -12,6 +12,7 @@ import sys.storage.harness.kubernetes.api.WriteOptions;
 import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.harness.kubernetes.json.Meta;
 import sys.storage.raftcluster.operator.model.Broken;
+import sys.storage.raftcluster.operator.model.ToolVerdict;
 
 /**
  * The life of one cluster, in chapters. In each, others edit its objects and its specification, and
@@ -172,6 +173,9 @@ public final class Story {
     if (!Json.text(status, "phase").equals("Ready")
         || status.path("observedGeneration").asLong() != Meta.generation(resource)) {
       return Optional.of("the phase is " + Json.text(status, "phase"));
+    }
+    if (cluster.verdict() != ToolVerdict.CURRENT) {
+      return Optional.of("a tool would still wait");
     }
     return new Fitness(cluster.api).fault(replicas, gibibytes);
   }

@@ -1,6 +1,7 @@
 package sys.storage.raftcluster.operator.model;
 
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.RaftClusterSpec;
@@ -17,6 +18,9 @@ final class Acting {
   final String order;
 
   Truth seen;
+
+  /** How the pods and disks differed from the spec when the operator read them. */
+  Optional<String> shortfall = Optional.empty();
 
   /** Whether the majority was away at any moment of its look. */
   boolean sawNoMajority;

@@ -68,6 +68,7 @@ final class SafetyRules {
                 .flatMap(world::podOf)
                 .filter(pod -> pod.up && pod.terminating && !world.silent.contains(pod.ordinal))
                 .isPresent();
+    operator.shortfall = WaitRules.shortfall(world);
     acting = Optional.of(operator);
     looks();
     return before;
@@ -341,6 +342,7 @@ final class SafetyRules {
   }
 
   void statusIsWritten(RaftClusterStatus status) {
+    acting.ifPresent(operator -> WaitRules.currentMeansInEffect(world, operator, status));
     for (Condition condition : status.conditions()) {
       if (condition.getType().equals(RaftClusterStatus.FAULT_TOLERANT)
           && condition.getStatus().equals("True")) {

@@ -138,6 +138,11 @@ final class PlannerMutants {
   static List<Mutant> all() {
     return List.of(
         mutant(
+            "a spec is in effect as soon as the planner rests",
+            "The last pod of a rolling update may still be starting, or may never start.",
+            killedBy("CurrentMeansInEffect"),
+            in("report.SpecProgress", new Returns("awaited", Optional.empty()))),
+        mutant(
             "a voter that does not answer is taken for none",
             "What could not be seen is not absent.",
             killedBy("VotersLeaveForAReason"),

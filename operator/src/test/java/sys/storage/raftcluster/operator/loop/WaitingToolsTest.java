@@ -1,0 +1,109 @@
+package sys.storage.raftcluster.operator.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static sys.storage.raftcluster.operator.model.ToolVerdict.CURRENT;
+import static sys.storage.raftcluster.operator.model.ToolVerdict.FAILED;
+import static sys.storage.raftcluster.operator.model.ToolVerdict.IN_PROGRESS;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import sys.storage.raftcluster.operator.act.ApiServerWrites;
+import sys.storage.raftcluster.operator.edits.EditedCluster;
+import sys.storage.raftcluster.operator.edits.Release;
+
+/** What Helm and Flux see. Each time that a wait succeeds, the cluster checks its members. */
+@Tag("long")
+class WaitingToolsTest {
+  private final EditedCluster cluster;
+
+  WaitingToolsTest(@TempDir Path volumes) throws IOException {
+    cluster =
+        new EditedCluster(
+            volumes,
+            TestOperator.types(),
+            (client, nodes, clock) -> TestOperator.of(new ApiServerWrites(client, clock), nodes, clock));
+  }
+
+  private Release install(int replicas) throws InterruptedException {
+    var release = new Release(cluster, replicas);
+    assertThat(cluster.resource().orElseThrow().at("/status/observedGeneration").asLong()).isEqualTo(-1);
+    assertThat(release.await()).isEqualTo(CURRENT);
+    return release;
+  }
+
+  private static void newVariable(ObjectNode spec) {
+    spec.putArray("env").addObject().put("name", "TZ").put("value", "UTC");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void aBrokenImageFailsAndItsRollbackDoesNot(int replicas) throws InterruptedException {
+    Release release = install(replicas);
+    assertThat(release.upgrade(spec -> spec.put("image", "typo")).await()).isEqualTo(FAILED);
+    assertThat(release.shown()).containsSubsequence("Stalled=Unknown ImagePullFailed", "Stalled=True ImagePullFailed");
+
+    cluster.stopKubernetes(true);
+    assertThat(release.restoreImage().await(20)).isEqualTo(IN_PROGRESS);
+    cluster.stopKubernetes(false);
+    assertThat(release.await()).isEqualTo(CURRENT);
+  }
+
+  @Test
+  void aChangeIsInProgressUntilKubernetesHasCarriedItOut() throws InterruptedException {
+    Release release = install(1);
+    for (Consumer<ObjectNode> change :
+        List.<Consumer<ObjectNode>>of(
+            WaitingToolsTest::newVariable,
+            spec -> spec.put("storageSize", "50Gi"),
+            spec -> spec.put("replicas", 0))) {
+      cluster.stopKubernetes(true);
+      assertThat(release.upgrade(change).await(6)).isEqualTo(IN_PROGRESS);
+      cluster.stopKubernetes(false);
+      assertThat(release.await()).isEqualTo(CURRENT);
+    }
+    assertThat(release.shown()).contains("UpToDate=True Hibernated", "Ready=False Hibernated");
+  }
+
+  @Test
+  void aPauseFailsOnlyWithAPendingChange() throws InterruptedException {
+    Release release = install(1);
+    assertThat(release.upgrade(spec -> spec.put("paused", true)).await()).isEqualTo(CURRENT);
+    assertThat(release.upgrade(WaitingToolsTest::newVariable).await()).isEqualTo(FAILED);
+    assertThat(release.shown()).contains("Stalled=True Paused");
+  }
+
+  @Test
+  void aMissingNodeSecretOrReadReplicaGetsTimeToAppear() throws InterruptedException {
+    Release release = install(1);
+    assertThat(release.upgrade(spec -> spec.put("readReplicas", 1)).await(8)).isEqualTo(IN_PROGRESS);
+    release.upgrade(spec -> spec.put("readReplicas", 0).putObject("nodeSelector").put("pool", "new"));
+    assertThat(release.await(30)).isEqualTo(IN_PROGRESS);
+    assertThat(release.shown()).contains("Stalled=Unknown Unschedulable");
+    release.upgrade(spec -> spec.putObject("tls").put("secretName", "late"));
+    assertThat(release.await(20)).isEqualTo(IN_PROGRESS);
+    assertThat(release.shown()).contains("Stalled=Unknown CertificateNotFound");
+  }
+
+  @Test
+  void aChangeOfTheAuthorityShowsItsSteps() throws InterruptedException {
+    var release = new Release(cluster, 1).upgrade(spec -> spec.putObject("tls").put("selfSigned", true));
+    assertThat(release.await()).isEqualTo(CURRENT);
+    release.replaceAuthority();
+    for (int step = 0; step < 2; step++) {
+      assertThat(release.await(4)).isEqualTo(IN_PROGRESS);
+      cluster.skip(Duration.ofMinutes(4));
+    }
+    assertThat(release.await()).isEqualTo(CURRENT);
+    assertThat(release.shown()).containsSubsequence("Encrypted=True IntroducingNewAuthority", "Encrypted=True RetiringOldAuthority");
+    assertThat(release.events()).containsOnlyOnce("IntroducingNewAuthority", "RetiringOldAuthority");
+  }
+}
