@@ -74,7 +74,7 @@ public final class DesiredObjects {
     annotations.putAll(object.getMetadata().getAnnotations());
     annotations.put(DIGEST, digest);
     if (managedObject == ManagedObject.STATEFUL_SET) {
-      annotations.put(GENERATION, String.valueOf(cluster.getMetadata().getGeneration()));
+      annotations.put(GENERATION, generation());
       annotations.putAll(rolled().annotations());
     }
     object.getMetadata().setAnnotations(annotations);
@@ -206,5 +206,13 @@ public final class DesiredObjects {
                 .withBlockOwnerDeletion(true)
                 .build())
         .build();
+  }
+
+  /** A pause raises the generation too, which alone must not look like a pending change. */
+  private String generation() {
+    return existing
+        .filter(_ -> cluster.getSpec().paused())
+        .map(set -> set.getMetadata().getAnnotations().get(GENERATION))
+        .orElseGet(() -> String.valueOf(cluster.getMetadata().getGeneration()));
   }
 }

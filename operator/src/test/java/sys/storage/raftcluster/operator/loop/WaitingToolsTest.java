@@ -82,15 +82,23 @@ class WaitingToolsTest {
   }
 
   @Test
-  void aMissingNodeSecretOrReadReplicaGetsTimeToAppear() throws InterruptedException {
+  void aMissingSecretOrReadReplicaGetsTimeToAppear() throws InterruptedException {
     Release release = install(1);
     assertThat(release.upgrade(spec -> spec.put("readReplicas", 1)).await(8)).isEqualTo(IN_PROGRESS);
-    release.upgrade(spec -> spec.put("readReplicas", 0).putObject("nodeSelector").put("pool", "new"));
-    assertThat(release.await(30)).isEqualTo(IN_PROGRESS);
-    assertThat(release.shown()).contains("Stalled=Unknown Unschedulable");
     release.upgrade(spec -> spec.putObject("tls").put("secretName", "late"));
     assertThat(release.await(20)).isEqualTo(IN_PROGRESS);
     assertThat(release.shown()).contains("Stalled=Unknown CertificateNotFound");
+  }
+
+  @Test
+  void aProviderGetsTenMinutesForAVolume() throws InterruptedException {
+    var release = new Release(cluster, 1).upgrade(spec -> spec.put("storageClassName", "late"));
+    assertThat(release.await(15)).isEqualTo(IN_PROGRESS);
+    cluster.skip(Duration.ofMinutes(9));
+    assertThat(release.await(2)).isEqualTo(IN_PROGRESS);
+    cluster.skip(Duration.ofMinutes(1));
+    assertThat(release.await(2)).isEqualTo(FAILED);
+    assertThat(release.shown()).contains("Stalled=True Unschedulable");
   }
 
   @Test
