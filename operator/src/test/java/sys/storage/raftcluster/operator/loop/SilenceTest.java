@@ -36,7 +36,7 @@ class SilenceTest {
     assertThat(world.status().conditions())
         .filteredOn(condition -> condition.getReason().equals("NoLeader"))
         .extracting(Condition::getType)
-        .containsExactly("Ready", "Progressing", "Degraded");
+        .containsExactly("Ready", "Progressing", "Degraded", "UpToDate", "Reconciling", "Stalled");
     assertThat(world.status().conditions())
         .filteredOn(
             condition ->
