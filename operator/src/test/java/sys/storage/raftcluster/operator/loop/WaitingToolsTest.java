@@ -85,7 +85,7 @@ class WaitingToolsTest {
   void aMissingSecretOrReadReplicaGetsTimeToAppear() throws InterruptedException {
     Release release = install(1);
     assertThat(release.upgrade(spec -> spec.put("readReplicas", 1)).await(8)).isEqualTo(IN_PROGRESS);
-    release.upgrade(spec -> spec.putObject("tls").put("secretName", "late"));
+    release.upgrade(spec -> spec.putObject("tls").put("secretName", "late").put("selfSigned", false));
     assertThat(release.await(20)).isEqualTo(IN_PROGRESS);
     assertThat(release.shown()).contains("Stalled=Unknown CertificateNotFound");
   }
