@@ -101,6 +101,8 @@ public final class Story {
               .put("replicas", replicas)
               .put("storageSize", gibibytes + "Gi")
               .set("labels", label);
+          // Labels restart nothing, and some changes are to include a rolling update.
+          Json.child(object, "spec", "podAnnotations").put("restarted", "r" + replicas % 2);
           return object;
         },
         USER);
