@@ -25,7 +25,8 @@ class CooldownTest {
     run.untilSettled(200);
 
     // Each pass takes a second, and is made by a new operator.
-    int start = run.actions.lastIndexOf(run.actions.stream().filter(CooldownTest::waits).toList().getLast()) + 1;
+    Action lastWait = run.actions.stream().filter(CooldownTest::waits).toList().getLast();
+    int start = run.actions.lastIndexOf(lastWait) + 1;
     int end = start - 1;
     while (!(run.actions.get(end) instanceof Action.LeaveJoint)) {
       end--;
