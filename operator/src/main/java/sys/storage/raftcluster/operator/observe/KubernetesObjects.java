@@ -40,6 +40,7 @@ import sys.storage.raftcluster.operator.workload.Names;
 import sys.storage.raftcluster.operator.workload.Ownership;
 import sys.storage.raftcluster.operator.workload.PodMetadata;
 import sys.storage.raftcluster.operator.workload.VolumeApproval;
+import sys.storage.raftcluster.operator.workload.ServingLabel;
 
 /**
  * The Kubernetes objects of one cluster, as values.
@@ -350,8 +351,11 @@ public record KubernetesObjects(
     Optional<StatefulSet> readSet = statefulSet(pieces, ManagedObject.READ_REPLICAS);
     List<Pod> own =
         all.stream()
-            .filter(pod -> !pod.isMarkedForDeletion())
-            .filter(pod -> ownedBy(pod, set) || ownedBy(pod, readSet))
+            .filter(
+                pod ->
+                    ServingLabel.isToBeRevoked(cluster, pod)
+                        || (!pod.isMarkedForDeletion()
+                            && (ownedBy(pod, set) || ownedBy(pod, readSet))))
             .toList();
     var result = new TreeMap<>(unlabelled(names, all));
     for (Pod pod : PodMetadata.outdated(cluster, set, own)) {

@@ -20,7 +20,8 @@ import sys.storage.raftcluster.operator.reason.ProgressReason;
  *
  * <p>A Service cannot exclude pods, and a label that the operator sets is missing from a recreated
  * pod. The Services therefore select one current member by its pod's name, for as long as a pod may
- * run on a former disk. That selector stays right while the operator is down.
+ * run on a former disk. That selector stays right while the operator is down. Users' own
+ * Services follow through {@link sys.storage.raftcluster.operator.workload.ServingLabel}.
  *
  * <p>{@link Annotations#FORMER_DISKS} and {@link Annotations#SERVING_MEMBER} hold the state. They
  * outlive the recovery request, because a scale-out may start a pod on a retained claim much later.
@@ -38,7 +39,8 @@ final class FormerMembers {
             Stream.concat(
                 seen.claims().values().stream().map(ObservedClaim::uid),
                 replicas(seen).map(replica -> replica.pod().uid())))
-        .or(() -> select(desired, Optional.of(survivor)));
+        .or(() -> select(desired, Optional.of(survivor)))
+        .or(() -> PodRules.label(seen, pod -> desired.names().ordinal(pod).isPresent()));
   }
 
   static Optional<Action> next(Situation situation) {

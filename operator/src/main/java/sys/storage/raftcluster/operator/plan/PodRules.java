@@ -49,7 +49,7 @@ final class PodRules {
         : planned;
   }
 
-  private static Optional<Action> label(Observation seen, Predicate<String> which) {
+  static Optional<Action> label(Observation seen, Predicate<String> which) {
     return seen.workload().unlabelled().entrySet().stream()
         .filter(pod -> which.test(pod.getKey()))
         .min(Map.Entry.comparingByKey())

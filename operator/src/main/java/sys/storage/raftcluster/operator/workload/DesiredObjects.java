@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
@@ -119,7 +120,7 @@ public final class DesiredObjects {
     return switch (managedObject) {
       case ADMIN_SECRET -> plain(names.adminSecret());
       case PEER_SERVICE -> peerService();
-      case CLIENT_SERVICE -> serviceForClients(names.clientService(), Labels.voters(cluster));
+      case CLIENT_SERVICE -> clientService();
       case DISRUPTION_BUDGET -> disruptionBudget(budget);
       case STATEFUL_SET ->
           StatefulSets.build(
@@ -147,8 +148,19 @@ public final class DesiredObjects {
         .build();
   }
 
+  /**
+   * Names no node port and no field of a load balancer. An apply therefore keeps those that others
+   * have set, and the API server drops them when the type no longer needs them.
+   */
+  private Service clientService() {
+    Service service = serviceForClients(names.clientService(), Labels.voters(cluster));
+    service.getSpec().setType(cluster.getSpec().clientService().type().text());
+    service.getMetadata().setAnnotations(cluster.getSpec().clientService().annotations());
+    return service;
+  }
+
   /** Builds a Service that routes only to ready pods. */
-  private HasMetadata serviceForClients(String name, Map<String, String> selector) {
+  private Service serviceForClients(String name, Map<String, String> selector) {
     return new ServiceBuilder()
         .withMetadata(metadata(name))
         .withNewSpec()

@@ -66,11 +66,12 @@ public final class PodMetadata {
       labels.putAll(spec.podLabels());
       patch.inherit(labels, spec.annotations());
       var reserved = new TreeSet<>(Labels.of(cluster.getMetadata().getName()).keySet());
-      reserved.addAll(List.of(Labels.TLS, Labels.POD_NAME, "controller-revision-hash"));
+      reserved.addAll(List.of(Labels.TLS, Labels.POD_NAME, ServingLabel.KEY, "controller-revision-hash"));
       var ofTemplate = new TreeSet<>(spec.podAnnotations().keySet());
       ofTemplate.add(PodTemplates.SCRATCH_VOLUMES);
       patch.keep(reserved, ofTemplate);
     }
+    ServingLabel.change(cluster, pod).ifPresent(it -> patch.labels().put(ServingLabel.KEY, it));
     return patch;
   }
 }

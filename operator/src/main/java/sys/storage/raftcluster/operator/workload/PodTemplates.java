@@ -60,6 +60,7 @@ final class PodTemplates {
     RaftClusterSpec spec = cluster.getSpec();
     var labels = new LinkedHashMap<>(spec.labels());
     labels.putAll(spec.podLabels());
+    labels.remove(ServingLabel.KEY);
     labels.putAll(Labels.of(names.cluster()));
     if (tls) {
       labels.put(Labels.TLS, "true");

@@ -403,6 +403,7 @@ class KubernetesObjectsTest {
                       .build())
               .endStatus()
               .build();
+    pod.getMetadata().setResourceVersion("1");
     }
     var objects =
         KubernetesObjects.of(

@@ -45,6 +45,16 @@ class FormerMembersTest {
   }
 
   @Test
+  void thePodsAreLabelledBeforeTheNewClusterExists() {
+    Scene scene =
+        new Scene().leaderless().silentNode(0).notReady(0).silentNode(2).notReady(2).forces(BOUND);
+
+    assertThat(scene.formerDisks(0, 1, 2).servedBy(1).plan())
+        .isInstanceOf(Action.ForceNewCluster.class);
+    assertThat(scene.mislabelled("demo-2").plan()).isEqualTo(new Action.LabelPod("demo-2", "1"));
+  }
+
+  @Test
   void silentAndBlankDisksStayListed() {
     annotates(
         recovered().formerDisks(0, 1, 2).silentNode(0).blank(2, member(2)),

@@ -49,6 +49,7 @@ final class Scene extends Wishes {
   static final UUID CLUSTER = new UUID(42, 0);
   static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
+  private Map<String, String> unlabelled = Map.of();
   private final SortedMap<Integer, ObservedPod> pods = new TreeMap<>();
   private final SortedMap<Integer, ObservedClaim> claims = new TreeMap<>();
   private final SortedMap<Integer, LookupResult<NodeStatus>> nodes = new TreeMap<>();
@@ -390,6 +391,11 @@ final class Scene extends Wishes {
     return this;
   }
 
+  Scene mislabelled(String pod) {
+    unlabelled = Map.of(pod, "1");
+    return this;
+  }
+
   /** The budget protects all pods of the StatefulSet. */
   Scene maxUnavailable(int count) {
     return budget(Plans.budget(replicas, count));
@@ -429,7 +435,7 @@ final class Scene extends Wishes {
             differing,
             Map.of(),
             Map.of(),
-            Map.of(),
+            unlabelled,
             former,
             AdminSecrets.NONE),
         pods,

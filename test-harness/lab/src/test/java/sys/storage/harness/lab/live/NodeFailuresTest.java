@@ -219,6 +219,11 @@ class NodeFailuresTest {
                       "-o",
                       "jsonpath={..targetRef.name}"))
               .isEqualTo(survivor);
+          assertThat(test.cluster().pods())
+              .filteredOn(
+                  pod -> "true".equals(pod.getMetadata().getLabels().get("storage.sys/serving")))
+              .extracting(pod -> pod.getMetadata().getName())
+              .containsExactly(survivor);
           String key = "key-" + acknowledged.size();
           if (put(service, key) == 200) {
             acknowledged.add(key);
