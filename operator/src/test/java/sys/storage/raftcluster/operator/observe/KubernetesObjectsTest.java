@@ -403,8 +403,8 @@ class KubernetesObjectsTest {
                       .build())
               .endStatus()
               .build();
-    pod.getMetadata().setResourceVersion("1");
     }
+    pod.getMetadata().setResourceVersion("1");
     var objects =
         KubernetesObjects.of(
             cluster("a"),

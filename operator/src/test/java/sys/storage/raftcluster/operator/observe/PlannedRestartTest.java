@@ -49,6 +49,7 @@ class PlannedRestartTest {
             """
                 .formatted(restarts, code),
             Pod.class);
+    pod.getMetadata().setResourceVersion("1");
     KubernetesObjects objects =
         KubernetesObjects.of(
             cluster,
