@@ -74,6 +74,8 @@ final class HealthDiagnosis {
         // A refused update leaves the members as they are.
         .or(() -> held(it).filter(held -> !held.reason().equals(HealthReason.MEMORY_TOO_SMALL)))
         .filter(trouble -> !(trouble.reason() instanceof AuthReason))
+        // The members go on serving from their present volumes.
+        .filter(trouble -> !trouble.reason().equals(HealthReason.STORAGE_MOVE_REFUSED))
         .or(() -> namesTaken(it))
         .or(() -> repairsRefused(it))
         .or(() -> forced(it))

@@ -73,6 +73,11 @@ public final class HastyUser {
         .orElse("");
   }
 
+  /** One field of the RaftCluster. */
+  public String field(String pointer) {
+    return cluster.resource().orElseThrow().at(pointer).asText();
+  }
+
   /** One field of each object of a kind, by the object's name. */
   public SortedMap<String, String> lists(String plural, String pointer) {
     var values = new TreeMap<String, String>();

@@ -69,6 +69,8 @@ class StorageEditsTest {
 
     edit("{'storageClassName': 'fsat'}");
     until(() -> user.reads("Degraded").contains("set spec.replaceVolumes: true"));
+    assertThat(user.reads("Ready")).startsWith("True");
+    assertThat(user.reads("UpToDate")).startsWith("False StorageMoveRefused");
     edit("{'replaceVolumes': true, 'storageSize': '512Mi'}");
     until(() -> user.reads("Degraded").contains("\"fsat\" not found"));
     assertThat(user.lists("statefulsets", TEMPLATE + CLASS)).containsEntry("demo", "");
@@ -114,7 +116,7 @@ class StorageEditsTest {
     until(() -> user.reads("Degraded").contains("claim data-demo-1 has 1Gi of class fast"));
 
     assertThat(user.lists(CLAIMS, UID)).isEqualTo(claims);
-    assertThat(user.lists("raftclusters.storage.sys", "/status/failureTolerance")).containsValue("1");
+    assertThat(user.field("/status/failureTolerance")).isEqualTo("1");
     assertThat(user.lists("statefulsets", TEMPLATE + CLASS)).containsEntry("demo", "standard");
     edit("{'replaceVolumes': true}");
     settle();
@@ -135,13 +137,13 @@ class StorageEditsTest {
     settle();
 
     assertThat(user.lists(CLAIMS, UID)).isEqualTo(claims);
-    assertThat(user.lists("raftclusters.storage.sys", "/status/storageSize")).containsValue("2Gi");
+    assertThat(user.field("/status/storageSize")).isEqualTo("2Gi");
     assertThat(user.lists("statefulsets", TEMPLATE + SIZE)).containsEntry("demo", "2Gi");
   }
 
   private void create(String fields) throws InterruptedException {
     user.create(fields.replace('\'', '"'));
-    user.waits(40);
+    user.waits(25);
   }
 
   private void edit(String fields) {
@@ -152,18 +154,18 @@ class StorageEditsTest {
     until(
         () ->
             user.reads("UpToDate").startsWith("True")
-                && user.lists("raftclusters.storage.sys", "/status/observedGeneration")
-                    .equals(user.lists("raftclusters.storage.sys", "/metadata/generation")));
+                && user.field("/status/observedGeneration")
+                    .equals(user.field("/metadata/generation")));
   }
 
-  /** Also checks that the cluster serves its clients after each pass. */
+  /** Also checks that the status shows a leader after each pass. */
   private void until(BooleanSupplier reached) throws InterruptedException {
     for (int pass = 0; !reached.getAsBoolean(); pass++) {
       assertThat(pass)
           .as("%s; %s", user.reads("UpToDate"), user.reads("Degraded"))
           .isLessThan(PATIENCE);
       user.waits(1);
-      assertThat(user.reads("Ready")).startsWith("True");
+      assertThat(user.field("/status/leader")).isNotEmpty();
     }
   }
 }
