@@ -232,6 +232,13 @@ final class PodProblems {
                       pod.getNamespace(),
                       pod.getName())));
     }
+    // This state alternates with CrashLoopBackOff. A changing reason would delay Stalled.
+    if (waiting.equals("RunContainerError")) {
+      Optional<PodProblem> exit = ContainerExits.problem(whole, status, events, now);
+      if (exit.isPresent()) {
+        return exit;
+      }
+    }
     if (CONFIGURATION.contains(waiting)) {
       return Optional.of(
           new PodProblem(

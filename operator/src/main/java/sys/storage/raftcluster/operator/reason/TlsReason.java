@@ -21,6 +21,11 @@ public enum TlsReason implements Reason {
           + " message. `Encrypted` stays `True`.",
       ReportedIn.ENCRYPTED,
       ReportedIn.EVENTS),
+  DELIVERING_FILES(
+      "DeliveringFiles",
+      "A certificate or `clientCertificates` has changed, and a member has not loaded the change"
+          + " yet. If this lasts over two minutes, read that member's log.",
+      ReportedIn.ENCRYPTED),
   TURNING_ON(
       "TurningOn",
       "Members are switching to TLS. They restart one at a time or wait for Kubernetes to"

@@ -87,7 +87,7 @@ final class Obstacles {
         switch (next) {
           case Action.Settled _ -> false;
           case Action.Hold hold -> hold.reason().needsPerson();
-          case Action action -> !SpecProgress.isUpkeep(action);
+          case Action action -> !SpecProgress.isUpkeep(it, action);
         };
     return it.desired().paused()
             && (pending || it.seen().pods().values().stream().anyMatch(ObservedPod::outdated))

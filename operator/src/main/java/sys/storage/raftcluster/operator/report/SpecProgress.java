@@ -43,7 +43,7 @@ final class SpecProgress {
           case Action.Settled _ -> true;
           case Action.Hold hold -> hold.reason().isRest();
           // Upkeep may hide a later rule's action, so it cannot be the end of a change.
-          case Action action -> isUpkeep(action) && holdsNow(it, WaitConditions.UP_TO_DATE);
+          case Action action -> isUpkeep(it, action) && holdsNow(it, WaitConditions.UP_TO_DATE);
         };
     if (rests) {
       return Optional.empty();
@@ -52,10 +52,20 @@ final class SpecProgress {
     return Optional.of(new SpecState.UnderWay(progress.reason(), progress.text()));
   }
 
-  /** Whether the action is one that a drain causes too, without any change of the spec. */
-  static boolean isUpkeep(Action action) {
+  /** Whether the action is one that a drain or an election causes too, with an unchanged spec. */
+  static boolean isUpkeep(ReportInputs it, Action action) {
     return action instanceof Action.LimitDisruption
+        || action instanceof Action.LabelPod
+        || (action instanceof Action.SetRootPassword && isPasswordUnconfirmed(it))
         || (action instanceof Action.TransferLeader transfer && !transfer.partOfChange());
+  }
+
+  /** A new leader does not know which version of the Secret root's password came from. */
+  private static boolean isPasswordUnconfirmed(ReportInputs it) {
+    return it.situation()
+        .flatMap(situation -> situation.leader().auth())
+        .filter(auth -> auth.enabled() && auth.rootPasswordVersion().isEmpty())
+        .isPresent();
   }
 
   private static Optional<SpecState> awaited(ReportInputs it) {

@@ -6,6 +6,8 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raft.client.tls.TlsMode;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.operator.observe.Observation;
@@ -35,12 +37,27 @@ final class TlsCondition {
    * which a member reads its TLS mode.
    */
   private static List<String> acceptingPlainText(Observation seen) {
-    return Stream.concat(
-            seen.answering(),
-            seen.readReplicas().stream().flatMap(replica -> replica.node().asOptional().stream()))
+    return members(seen)
         .filter(
             node ->
                 node.tls().filter(tls -> tls.mode().equals(TlsMode.REQUIRED.wireName())).isEmpty())
+        .map(node -> node.member().name())
+        .toList();
+  }
+
+  private static Stream<NodeStatus> members(Observation seen) {
+    return Stream.concat(
+        seen.answering(),
+        seen.readReplicas().stream().flatMap(replica -> replica.node().asOptional().stream()));
+  }
+
+  /** Returns the members that use other files than the Secret's. Earlier releases cannot tell. */
+  private static List<String> usingOldFiles(ReportInputs it, ObservedTls tls) {
+    boolean clientCertificates = it.cluster().getSpec().tls().clientCertificates();
+    Optional<String> wanted =
+        tls.access().identity().map(files -> TlsFiles.digest(files.texts(), clientCertificates));
+    return members(it.seen())
+        .filter(node -> !node.tls().flatMap(NodeStatus.Tls::digest).or(() -> wanted).equals(wanted))
         .map(node -> node.member().name())
         .toList();
   }
@@ -61,6 +78,14 @@ final class TlsCondition {
     }
     if (required && tls.authorityChange().isPresent()) {
       return changing(tls.authorityChange().get(), TlsSecret.MEMBERS.nameIn(it.desired().names()));
+    }
+    List<String> behind = usingOldFiles(it, tls);
+    if (required && !behind.isEmpty()) {
+      return new Conditions.Verdict(
+          true,
+          TlsReason.DELIVERING_FILES,
+          "the previous TLS files are still used by %s; Kubernetes needs up to two minutes to update the files in a pod"
+              .formatted(String.join(", ", behind)));
     }
     if (required) {
       return new Conditions.Verdict(

@@ -37,6 +37,15 @@ class PodProblemsTest {
                     + " kubectl describe pod -n shop demo-2"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"RunContainerError", "CrashLoopBackOff"})
+  void anImageThatCannotBeRunIsOneProblemInAllItsStates(String reason) {
+    Pod pod = pod(s -> s.withState(waiting(reason)).withLastState(ended(128, "no such executable")));
+    PodProblem problem = problem(pod).orElseThrow();
+    assertThat(problem.kind()).isEqualTo(PodProblem.Kind.NODE_FAILS);
+    assertThat(problem.text()).contains("no such executable");
+  }
+
   @Test
   void aPowerLossIsNotExplainedByTheLog() {
     ContainerState lost = ended(255, "INFO snapshot saved");

@@ -265,6 +265,12 @@ final class Scene extends Wishes {
     return silentNode(ordinal);
   }
 
+  Scene crashed(int ordinal, Readiness readiness, boolean outdated) {
+    var problem = new PodProblem(PodProblem.Kind.NODE_FAILS, "exited with code 1");
+    pods.put(ordinal, pod(ordinal, readiness, outdated, Optional.of(problem)));
+    return silentNode(ordinal);
+  }
+
   /** It failed once, runs again, and its node answers. */
   Scene outdatedAndFailedBefore(int ordinal) {
     pods.put(

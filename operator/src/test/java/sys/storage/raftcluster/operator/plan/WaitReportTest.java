@@ -7,17 +7,31 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sys.storage.harness.model.Specs;
+import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterStatus;
+import sys.storage.raftcluster.operator.observe.LookupResult;
+import sys.storage.raftcluster.operator.observe.MemberTlsSettings;
+import sys.storage.raftcluster.operator.observe.Observation;
+import sys.storage.raftcluster.operator.observe.ObservedAuth;
+import sys.storage.raftcluster.operator.observe.ObservedTls;
+import sys.storage.raftcluster.operator.observe.ObservedWorkload;
 import sys.storage.raftcluster.operator.observe.Readiness;
+import sys.storage.raftcluster.operator.observe.RootPassword;
 import sys.storage.raftcluster.operator.report.ClusterEvent;
 import sys.storage.raftcluster.operator.report.ClusterEvents;
 import sys.storage.raftcluster.operator.report.ReportInputs;
 import sys.storage.raftcluster.operator.report.StatusReport;
+import sys.storage.raftcluster.operator.tls.MemberKeyMaterial;
+import sys.storage.raftcluster.operator.tls.TlsStage;
 
 /** The status tells planned work from a fault, and a passing fault from one that needs a person. */
 class WaitReportTest {
@@ -35,12 +49,40 @@ class WaitReportTest {
   /** Reports each scene a minute after the previous one. */
   private void report(Scene... scenes) {
     for (Scene scene : scenes) {
-      now = now.plusSeconds(60);
-      var inputs = new ReportInputs(cluster, scene.desired(), scene.observation(), scene.plan(), new Outcome.Pending(), Scene.CLUSTER, now);
-      RaftClusterStatus status = StatusReport.of(inputs);
-      events.addAll(ClusterEvents.of(inputs, status));
-      cluster.setStatus(status);
+      report(scene.desired(), scene.observation());
     }
+  }
+
+  private void report(DesiredState desired, Observation seen) {
+    now = now.plusSeconds(60);
+    Action action = Planner.plan(desired, seen, Scene.NOW);
+    var inputs = new ReportInputs(cluster, desired, seen, action, new Outcome.Pending(), Scene.CLUSTER, now);
+    RaftClusterStatus status = StatusReport.of(inputs);
+    events.addAll(ClusterEvents.of(inputs, status));
+    cluster.setStatus(status);
+  }
+
+  /** Copies a record with other values for the named components. */
+  private static <T extends Record> T with(Class<T> type, T record, Map<String, ?> changes) throws ReflectiveOperationException {
+    var types = new ArrayList<Class<?>>();
+    var values = new ArrayList<Object>();
+    for (var part : type.getRecordComponents()) {
+      Object changed = changes.get(part.getName());
+      types.add(part.getType());
+      values.add(changed == null ? part.getAccessor().invoke(record) : changed);
+    }
+    return type.getConstructor(types.toArray(Class<?>[]::new)).newInstance(values.toArray());
+  }
+
+  /** A settled cluster, with changes to its workload and to the status of each member. */
+  private static Observation settled(Map<String, ?> workload, Map<String, ?> member) throws ReflectiveOperationException {
+    Observation seen = new Scene().observation();
+    var nodes = new TreeMap<>(seen.nodes());
+    for (var node : nodes.entrySet()) {
+      node.setValue(new LookupResult.Value<>(with(NodeStatus.class, node.getValue().asOptional().orElseThrow(), member)));
+    }
+    return new Observation(seen.recorded(), with(ObservedWorkload.class, seen.workload(), workload), seen.pods(), seen.claims(), nodes,
+        new LookupResult.Value<>(with(NodeStatus.class, seen.leader().asOptional().orElseThrow(), member)));
   }
 
   private String condition(String type) {
@@ -81,6 +123,49 @@ class WaitReportTest {
     assertThat(condition("Degraded")).startsWith("True MembersUnhealthy");
     report(new Scene().outdated(1), away(Readiness.STARTING).silentNode(2).leaderless());
     assertThat(condition("Degraded")).startsWith("True QuorumLost");
+  }
+
+  @Test
+  void aCrashingImageStallsButNeitherASlowStartNorTheRollback() {
+    Scene loading = new Scene().crashed(1, Readiness.STARTING, false);
+    report(loading, loading);
+    assertThat(condition("Stalled")).startsWith("Unknown");
+    report(new Scene().crashed(1, Readiness.DOWN, false), loading);
+    assertThat(condition("Stalled")).startsWith("True").contains("exited with code 1");
+
+    cluster.getMetadata().setGeneration(2L);
+    Scene rollback = new Scene().crashed(1, Readiness.DOWN, true);
+    report(rollback, rollback);
+    assertThat(condition("Stalled")).startsWith("False");
+  }
+
+  @ParameterizedTest
+  @CsvSource({", False", "v1, True Paused"})
+  void aPauseStallsForANewPasswordButNotForANewLeader(String known, String stalled) throws ReflectiveOperationException {
+    var auth = new ObservedAuth(new LookupResult.Value<>(new RootPassword("secret", "v2")), Set.of(), false, Optional.empty());
+    Observation seen = settled(Map.of("auth", Optional.of(auth)), Map.of("auth", Optional.of(new NodeStatus.Auth(true, true, Optional.ofNullable(known)))));
+    DesiredState paused = with(DesiredState.class, new Scene().desired(), Map.of("paused", true));
+    report(paused, seen);
+    report(paused, seen);
+    assertThat(condition("Stalled")).startsWith(stalled);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true, True Settled", "true, false, False DeliveringFiles", "false, true, False DeliveringFiles"})
+  void theMembersMustHaveLoadedTheirTlsFiles(boolean sameCertificate, boolean asksClients, String expected) throws ReflectiveOperationException {
+    cluster.setSpec(Specs.edited(Specs.replicas(3), Map.of("tls", Map.of("secretName", "mine", "selfSigned", false, "clientCertificates", true))));
+    var wanted = MemberKeyMaterial.selfSigned("demo", List.of("demo"), now);
+    var used = sameCertificate ? wanted : MemberKeyMaterial.selfSigned("demo", List.of("demo"), now);
+    ObservedTls tls = with(ObservedTls.class, ObservedTls.PLAIN, Map.of("asked", true, "stage", TlsStage.REQUIRED,
+        "template", TlsStage.Template.WITH_CERTIFICATE, "certified", Set.of("demo-0", "demo-1", "demo-2"),
+        "access", new MemberTlsSettings(Map.of(), List.of(), Optional.of(wanted))));
+    var loaded = new NodeStatus.Tls("required", used.notAfter().toString(), Optional.of(TlsFiles.digest(used.texts(), asksClients)));
+    report(new Scene().desired(), settled(Map.of("tls", tls), Map.of("tls", Optional.of(loaded))));
+    assertThat(condition("UpToDate")).startsWith(expected);
+
+    var earlierRelease = new NodeStatus.Tls(loaded.mode(), loaded.notAfter());
+    report(new Scene().desired(), settled(Map.of("tls", tls), Map.of("tls", Optional.of(earlierRelease))));
+    assertThat(condition("UpToDate")).startsWith("True");
   }
 
   @Test

@@ -712,8 +712,15 @@ public record NodeStatus(
    *
    * @param mode {@code both} (also accepts plain text) or {@code required}
    * @param notAfter when the member's certificate expires, such as {@code 2027-03-01T12:00:00Z}
+   * @param digest identifies the certificates in use, and whether clients need one; absent up to
+   *     release 0.3.0
    */
-  public record Tls(String mode, String notAfter) {}
+  public record Tls(String mode, String notAfter, Optional<String> digest) {
+    /** Creates a status without a digest. */
+    public Tls(String mode, String notAfter) {
+      this(mode, notAfter, Optional.empty());
+    }
+  }
 
   /**
    * The locations of copied data and of the original.

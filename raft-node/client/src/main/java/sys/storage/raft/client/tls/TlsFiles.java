@@ -1,5 +1,10 @@
 package sys.storage.raft.client.tls;
 
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
 /**
  * The names of the files in a member's TLS directory. They are also the keys of the Secret that is
  * mounted there. The first three are the conventional keys of a Kubernetes TLS Secret.
@@ -29,4 +34,18 @@ public final class TlsFiles {
   public static final String OPTIONAL = "optional";
 
   private TlsFiles() {}
+
+  /**
+   * Returns the digest that a member reports once it uses these files. The key is no part of it.
+   *
+   * @param files the text of each file, keyed by its name
+   * @param clientCertificates whether clients must present a certificate
+   */
+  public static String digest(Map<String, String> files, boolean clientCertificates) {
+    var text = new StringBuilder(clientCertificates ? REQUIRED : OPTIONAL);
+    for (String name : List.of(CERTIFICATE, AUTHORITY, CLIENT_AUTHORITY)) {
+      text.append('|').append(files.getOrDefault(name, "").strip());
+    }
+    return UUID.nameUUIDFromBytes(text.toString().getBytes(StandardCharsets.UTF_8)).toString();
+  }
 }

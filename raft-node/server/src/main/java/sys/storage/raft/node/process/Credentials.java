@@ -47,7 +47,7 @@ record Credentials(Optional<NodeTls> tls, AdminAuthenticator admin, ClusterClock
   }
 
   Optional<NodeStatus.Tls> tlsStatus() {
-    return tls.map(it -> new NodeStatus.Tls(it.mode().wireName(), it.notAfter().toString()));
+    return tls.map(it -> new NodeStatus.Tls(it.mode().wireName(), it.notAfter().toString(), Optional.of(it.digest())));
   }
 
   @Override

@@ -96,6 +96,7 @@ public class TlsClusterTest {
 
       NodeStatus.Tls status = ok(follower.admin().status(false)).tls().orElseThrow();
       assertThat(status.mode()).isEqualTo("required");
+      assertThat(status.digest()).isPresent();
       assertThat(tls.get(follower.api().resolve("/metrics")).body())
           .contains(
               "raft_tls_certificate_not_after_seconds "

@@ -12,6 +12,7 @@ import javax.net.ssl.SSLParameters;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.tls.MemberCredentials;
+import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raft.client.tls.TlsMode;
 import sys.storage.raft.client.tls.UnusableFileException;
 
@@ -105,6 +106,12 @@ public final class NodeTls implements AutoCloseable {
   /** Returns whether clients must present a certificate. */
   public boolean asksClients() {
     return identity.clientCertificates();
+  }
+
+  /** Returns the {@link TlsFiles#digest} of the files in use. */
+  public String digest() {
+    LoadedTlsConfig present = identity;
+    return TlsFiles.digest(present.source().files(), present.clientCertificates());
   }
 
   /** Returns when the certificate expires. */
