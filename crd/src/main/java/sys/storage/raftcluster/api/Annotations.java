@@ -24,8 +24,8 @@ public final class Annotations {
 
   /**
    * The member that is to go on alone, as the only voter of a new Raft cluster, when a majority is
-   * lost for good: {@code demo-1/<status.clusterId>}. The operator removes the annotation when
-   * the new cluster has all its voters, unless a file declares it.
+   * lost for good: {@code demo-1/<status.clusterId>}. The operator removes the annotation when the
+   * new cluster has all its voters, unless a file declares it.
    */
   public static final String FORCE_NEW_CLUSTER = RaftCluster.GROUP + "/force-new-cluster";
 

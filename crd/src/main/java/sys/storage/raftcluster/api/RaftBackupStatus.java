@@ -62,8 +62,35 @@ public record RaftBackupStatus(
   }
 
   /** A result that belongs to no generation yet: see {@link #observed}. */
-  public RaftBackupStatus(BackupPhase phase, long revision, long sizeBytes, String duration, String checksum, String location, String name, DestinationSpec destination, String member, String startedAt, String completedAt, boolean unconfirmed, List<Condition> conditions) {
-    this(phase, revision, sizeBytes, duration, checksum, location, name, destination, member, startedAt, completedAt, unconfirmed, conditions, 0);
+  public RaftBackupStatus(
+      BackupPhase phase,
+      long revision,
+      long sizeBytes,
+      String duration,
+      String checksum,
+      String location,
+      String name,
+      DestinationSpec destination,
+      String member,
+      String startedAt,
+      String completedAt,
+      boolean unconfirmed,
+      List<Condition> conditions) {
+    this(
+        phase,
+        revision,
+        sizeBytes,
+        duration,
+        checksum,
+        location,
+        name,
+        destination,
+        member,
+        startedAt,
+        completedAt,
+        unconfirmed,
+        conditions,
+        0);
   }
 
   /** Whether nothing more will come of it. */
@@ -97,6 +124,20 @@ public record RaftBackupStatus(
 
   /** The same result as the status of the given generation. */
   public RaftBackupStatus observed(long generation, List<Condition> others) {
-    return new RaftBackupStatus(phase, revision, sizeBytes, duration, checksum, location, name, destination, member, startedAt, completedAt, unconfirmed, others, generation);
+    return new RaftBackupStatus(
+        phase,
+        revision,
+        sizeBytes,
+        duration,
+        checksum,
+        location,
+        name,
+        destination,
+        member,
+        startedAt,
+        completedAt,
+        unconfirmed,
+        others,
+        generation);
   }
 }

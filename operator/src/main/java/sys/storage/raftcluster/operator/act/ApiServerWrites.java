@@ -311,7 +311,8 @@ public final class ApiServerWrites implements KubernetesWrites {
         .withName(name)
         .patch(
             PatchContext.of(PatchType.JSON_MERGE),
-            JSON.asJson(Map.of("metadata", ClaimOwner.patch(cluster, statefulSet(cluster), claim))));
+            JSON.asJson(
+                Map.of("metadata", ClaimOwner.patch(cluster, statefulSet(cluster), claim))));
   }
 
   @Override
@@ -328,7 +329,9 @@ public final class ApiServerWrites implements KubernetesWrites {
             .filter(it -> it.getMetadata().getResourceVersion().equals(version))
             .findFirst()
             .orElseThrow(
-                () -> new KubernetesClientException("pod %s has changed".formatted(name), CONFLICT, null));
+                () ->
+                    new KubernetesClientException(
+                        "pod %s has changed".formatted(name), CONFLICT, null));
     Map<String, Object> metadata = PodMetadata.patch(cluster, statefulSet(cluster), pod);
     pods.withName(name)
         .patch(PatchContext.of(PatchType.JSON_MERGE), JSON.asJson(Map.of("metadata", metadata)));

@@ -25,11 +25,11 @@ final class BackupProgress {
     long generation = backup.getMetadata().getGeneration();
     // A status that comes from the backup's record brings the times of its conditions along.
     List<Condition> before =
-        Stream.concat(backup.progress().conditions().stream(), status.conditions().stream()).toList();
+        Stream.concat(backup.progress().conditions().stream(), status.conditions().stream())
+            .toList();
     return status.observed(
         generation,
-        new WaitConditions(before, generation, now)
-            .addTo(status.conditions(), state(status)));
+        new WaitConditions(before, generation, now).addTo(status.conditions(), state(status)));
   }
 
   private static SpecState state(RaftBackupStatus status) {
@@ -38,7 +38,8 @@ final class BackupProgress {
     BackupReason reason =
         complete
             .flatMap(it -> BackupReason.parse(it.getReason()))
-            .orElse(status.phase() == BackupPhase.FAILED ? BackupReason.FAILED : BackupReason.WHOLE);
+            .orElse(
+                status.phase() == BackupPhase.FAILED ? BackupReason.FAILED : BackupReason.WHOLE);
     String text = complete.map(Condition::getMessage).orElse("the backup has ended");
     return switch (status.phase()) {
       case PENDING -> new SpecState.Blocked(reason, text, PATIENCE, false);

@@ -130,7 +130,9 @@ public final class Reconciliation {
    */
   public void reportFailure(RaftCluster cluster, RuntimeException failure) {
     RaftClusterStatus before = statusOf(cluster);
-    RaftClusterStatus after = ReconcileErrorStatus.of(before, cluster.getMetadata().getGeneration(), failure, clock.instant());
+    RaftClusterStatus after =
+        ReconcileErrorStatus.of(
+            before, cluster.getMetadata().getGeneration(), failure, clock.instant());
     if (after.equals(before)) {
       return;
     }

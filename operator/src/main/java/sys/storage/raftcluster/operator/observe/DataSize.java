@@ -8,9 +8,9 @@ public final class DataSize {
   private DataSize() {}
 
   /**
-   * Returns at least the leader's size, and at most about 3 % more. The recorded size stays
-   * while it is in that range, and while there is no leader, as during hibernation. Returns 0 if
-   * the leader's release reports no size.
+   * Returns at least the leader's size, and at most about 3 % more. The recorded size stays while
+   * it is in that range, and while there is no leader, as during hibernation. Returns 0 if the
+   * leader's release reports no size.
    */
   public static long mebibytes(Observation seen) {
     long recorded = seen.recorded().dataMiB();

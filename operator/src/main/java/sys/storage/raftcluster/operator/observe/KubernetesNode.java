@@ -52,8 +52,7 @@ public record KubernetesNode(
     Map<String, String> labels = node.getMetadata().getLabels();
     return new KubernetesNode(
         node.getMetadata().getName(),
-        Optional.ofNullable(labels.get(VoterAffinity.ZONE))
-            .filter(zone -> !zone.isEmpty()),
+        Optional.ofNullable(labels.get(VoterAffinity.ZONE)).filter(zone -> !zone.isEmpty()),
         ready.filter(condition -> "True".equals(condition.getStatus())).isPresent(),
         ready.map(NodeCondition::getLastTransitionTime).map(Instant::parse).orElse(now),
         node.getSpec() != null && isCordoned(node.getSpec()),

@@ -39,8 +39,8 @@ import sys.storage.raftcluster.operator.workload.MemoryGuard;
 import sys.storage.raftcluster.operator.workload.Names;
 import sys.storage.raftcluster.operator.workload.Ownership;
 import sys.storage.raftcluster.operator.workload.PodMetadata;
-import sys.storage.raftcluster.operator.workload.VolumeApproval;
 import sys.storage.raftcluster.operator.workload.ServingLabel;
+import sys.storage.raftcluster.operator.workload.VolumeApproval;
 
 /**
  * The Kubernetes objects of one cluster, as values.
@@ -210,7 +210,9 @@ public record KubernetesObjects(
             // The last repair may have deleted the StatefulSet in order to recreate it.
             .filter(
                 pause ->
-                    pause.refused() || managedObject != ManagedObject.STATEFUL_SET || set.isPresent())
+                    pause.refused()
+                        || managedObject != ManagedObject.STATEFUL_SET
+                        || set.isPresent())
             .ifPresentOrElse(
                 reason -> givenUp.put(managedObject, reason),
                 () -> wrong.put(managedObject, difference.get()));
@@ -346,7 +348,10 @@ public record KubernetesObjects(
   }
 
   private static Map<String, String> mislabelled(
-      RaftCluster cluster, Names names, Map<ManagedObject, HasMetadata> pieces, Collection<Pod> all) {
+      RaftCluster cluster,
+      Names names,
+      Map<ManagedObject, HasMetadata> pieces,
+      Collection<Pod> all) {
     Optional<StatefulSet> set = statefulSet(pieces, ManagedObject.STATEFUL_SET);
     Optional<StatefulSet> readSet = statefulSet(pieces, ManagedObject.READ_REPLICAS);
     List<Pod> own =
@@ -397,7 +402,8 @@ public record KubernetesObjects(
     return VolumeApproval.of(cluster).isPresent()
         && name.equals(pod.getMetadata().getLabels().get(Labels.CLUSTER))
         && pod.getMetadata().getOwnerReferences().stream()
-            .allMatch(owner -> owner.getKind().equals("StatefulSet") && owner.getName().equals(name));
+            .allMatch(
+                owner -> owner.getKind().equals("StatefulSet") && owner.getName().equals(name));
   }
 
   private static boolean ownedBy(Pod pod, Optional<StatefulSet> set) {

@@ -41,7 +41,16 @@ public record Observation(
       LookupResult<NodeStatus> leader,
       List<ObservedReplica> readReplicas,
       ObservedTopology topology) {
-    this(recorded, workload, pods, claims, nodes, leader, readReplicas, topology, ObservedStorage.UNKNOWN);
+    this(
+        recorded,
+        workload,
+        pods,
+        claims,
+        nodes,
+        leader,
+        readReplicas,
+        topology,
+        ObservedStorage.UNKNOWN);
   }
 
   /** Creates an observation of a cluster whose Kubernetes nodes are unknown. */

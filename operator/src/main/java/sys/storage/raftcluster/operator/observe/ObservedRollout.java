@@ -17,16 +17,20 @@ import sys.storage.raftcluster.operator.workload.MemoryReduction;
  * @param capacities the real size of each claim's volume in bytes, by the claim's name
  * @param memory the spec's update, if it may leave the members less memory
  */
-public record ObservedRollout(boolean templatePending, Map<String, Long> capacities, Optional<MemoryReduction> memory) {
+public record ObservedRollout(
+    boolean templatePending, Map<String, Long> capacities, Optional<MemoryReduction> memory) {
   /** Kubernetes has nothing left to do. */
-  public static final ObservedRollout COMPLETE = new ObservedRollout(false, Map.of(), Optional.empty());
+  public static final ObservedRollout COMPLETE =
+      new ObservedRollout(false, Map.of(), Optional.empty());
 
   public ObservedRollout {
     capacities = Map.copyOf(capacities);
   }
 
   static ObservedRollout of(
-      Collection<HasMetadata> objects, Collection<PersistentVolumeClaim> claims, Optional<MemoryReduction> memory) {
+      Collection<HasMetadata> objects,
+      Collection<PersistentVolumeClaim> claims,
+      Optional<MemoryReduction> memory) {
     var capacities = new HashMap<String, Long>();
     for (PersistentVolumeClaim claim : claims) {
       Optional.ofNullable(claim.getStatus())

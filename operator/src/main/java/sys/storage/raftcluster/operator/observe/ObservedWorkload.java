@@ -59,19 +59,33 @@ public record ObservedWorkload(
 
   /** Creates a workload that Kubernetes has carried out. */
   public ObservedWorkload(
-    Optional<Integer> replicas,
-    Optional<DisruptionBudget> budget,
-    Optional<String> notCreated,
-    Map<ManagedObject, String> versions,
-    Map<ManagedObject, String> wrong,
-    Map<ManagedObject, RepairPause> givenUp,
-    Map<ManagedObject, String> taken,
-    Map<String, String> unlabelled,
-    SortedSet<String> former,
-    AdminSecrets adminSecrets,
-    ObservedTls tls,
-    ObservedPrimary primary) {
-    this(replicas, budget, notCreated, versions, wrong, givenUp, taken, unlabelled, former, adminSecrets, tls, primary, ObservedRollout.COMPLETE, Optional.empty());
+      Optional<Integer> replicas,
+      Optional<DisruptionBudget> budget,
+      Optional<String> notCreated,
+      Map<ManagedObject, String> versions,
+      Map<ManagedObject, String> wrong,
+      Map<ManagedObject, RepairPause> givenUp,
+      Map<ManagedObject, String> taken,
+      Map<String, String> unlabelled,
+      SortedSet<String> former,
+      AdminSecrets adminSecrets,
+      ObservedTls tls,
+      ObservedPrimary primary) {
+    this(
+        replicas,
+        budget,
+        notCreated,
+        versions,
+        wrong,
+        givenUp,
+        taken,
+        unlabelled,
+        former,
+        adminSecrets,
+        tls,
+        primary,
+        ObservedRollout.COMPLETE,
+        Optional.empty());
   }
 
   /** Creates the workload of a cluster that is not a standby and does not use TLS. */

@@ -45,15 +45,13 @@ public final class Authentication {
 
   /** Waits until {@code spec.auth} is in effect. */
   static Optional<Action.Hold> awaited(Situation situation) {
-    var waiting =
-        Action.Hold.atRest(HoldReason.WAITING_FOR_AUTH, "spec.auth is not in effect yet");
+    var waiting = Action.Hold.atRest(HoldReason.WAITING_FOR_AUTH, "spec.auth is not in effect yet");
     return obstacle(situation).or(() -> pending(situation).map(_ -> waiting));
   }
 
   /** Holds a restart after which a serving member would not start, or would refuse all clients. */
   static Optional<Action.Hold> beforeRestart(Situation situation) {
-    boolean open =
-        situation.leader().auth().filter(it -> it.enabled() || it.required()).isEmpty();
+    boolean open = situation.leader().auth().filter(it -> it.enabled() || it.required()).isEmpty();
     return tooOld(situation)
         .or(() -> obstacle(situation).filter(_ -> open))
         .map(hold -> Action.Hold.asBefore(hold.reason(), hold.text()));
@@ -66,8 +64,7 @@ public final class Authentication {
             () ->
                 pending(situation)
                     .flatMap(
-                        auth ->
-                            ownsUsers(situation) ? ofPassword(auth) : openPrimary(situation)));
+                        auth -> ownsUsers(situation) ? ofPassword(auth) : openPrimary(situation)));
   }
 
   private static Optional<Action.Hold> ofPassword(ObservedAuth auth) {

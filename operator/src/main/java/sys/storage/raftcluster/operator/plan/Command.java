@@ -21,7 +21,8 @@ import sys.storage.raftcluster.operator.reason.Reason;
  * @param declared whether the request comes from a manifest, whose next apply would restore it
  * @param note the operator's annotation
  */
-public record Command(Kind kind, Optional<String> request, boolean declared, Optional<String> note) {
+public record Command(
+    Kind kind, Optional<String> request, boolean declared, Optional<String> note) {
 
   /** The commands, each with the names of its two annotations. */
   public enum Kind {
@@ -83,7 +84,9 @@ public record Command(Kind kind, Optional<String> request, boolean declared, Opt
             .formatted(kind.request));
   }
 
-  /** Forgets the requests that are done and have left the manifest, so that they can be repeated. */
+  /**
+   * Forgets the requests that are done and have left the manifest, so that they can be repeated.
+   */
   Optional<Action> forget() {
     List<String> kept = done().stream().filter(it -> request.equals(Optional.of(it))).toList();
     boolean showsManifest = request.isEmpty() || (declared && pending().isEmpty());

@@ -20,8 +20,8 @@ import sys.storage.raftcluster.operator.reason.ProgressReason;
  *
  * <p>A Service cannot exclude pods, and a label that the operator sets is missing from a recreated
  * pod. The Services therefore select one current member by its pod's name, for as long as a pod may
- * run on a former disk. That selector stays right while the operator is down. Users' own
- * Services follow through {@link sys.storage.raftcluster.operator.workload.ServingLabel}.
+ * run on a former disk. That selector stays right while the operator is down. Users' own Services
+ * follow through {@link sys.storage.raftcluster.operator.workload.ServingLabel}.
  *
  * <p>{@link Annotations#FORMER_DISKS} and {@link Annotations#SERVING_MEMBER} hold the state. They
  * outlive the recovery request, because a scale-out may start a pod on a retained claim much later.

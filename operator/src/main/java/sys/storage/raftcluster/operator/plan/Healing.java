@@ -247,7 +247,12 @@ public final class Healing {
 
   private static boolean isHealthy(Situation situation, MemberId voter) {
     return situation.isHealthy(voter)
-        && situation.seen().topology().nodeOf(voter.name()).filter(KubernetesNode::ready).isPresent();
+        && situation
+            .seen()
+            .topology()
+            .nodeOf(voter.name())
+            .filter(KubernetesNode::ready)
+            .isPresent();
   }
 
   private static Stream<KubernetesNode> openNodes(Situation situation) {

@@ -22,8 +22,10 @@ final class Housekeeping {
    * is too small.
    */
   private static Optional<Action> restartOrGrow(Situation situation) {
-    Optional<Action> restart = RollingUpdate.next(situation)
-            .map(due -> Authentication.beforeRestart(situation).map(Action.class::cast).orElse(due));
+    Optional<Action> restart =
+        RollingUpdate.next(situation)
+            .map(
+                due -> Authentication.beforeRestart(situation).map(Action.class::cast).orElse(due));
     return restart.filter(action -> !(action instanceof Action.Hold)).isPresent()
         ? restart
         : ClaimMaintenance.grow(situation.desired(), situation.seen()).or(() -> restart);

@@ -97,11 +97,12 @@ final class MemberReplacement {
         Optional.ofNullable(situation.seen().claims().get(ordinal))
             .filter(_ -> !hasLostItsDisk(situation, member))
             .map(ObservedClaim::uid);
-    return command(situation).begin(
-        ReplacementRequest.text(member, claim),
-        ProgressReason.REPLACEMENT_BEGINS,
-        "replace the disk of %s (incarnation %s) with an empty one"
-            .formatted(member.name(), member.incarnation()));
+    return command(situation)
+        .begin(
+            ReplacementRequest.text(member, claim),
+            ProgressReason.REPLACEMENT_BEGINS,
+            "replace the disk of %s (incarnation %s) with an empty one"
+                .formatted(member.name(), member.incarnation()));
   }
 
   /**
@@ -121,9 +122,11 @@ final class MemberReplacement {
     var member = new MemberId(name, disk.incarnation());
     if (!situation.configuration().contains(member)) {
       return Optional.of(
-          command(situation).finish(
-              ProgressReason.MEMBER_REPLACED,
-              "%s with incarnation %s is no longer a member".formatted(name, disk.incarnation())));
+          command(situation)
+              .finish(
+                  ProgressReason.MEMBER_REPLACED,
+                  "%s with incarnation %s is no longer a member"
+                      .formatted(name, disk.incarnation())));
     }
     int ordinal = situation.desired().names().ordinal(name).orElseThrow();
     ObservedClaim claim = situation.seen().claims().get(ordinal);

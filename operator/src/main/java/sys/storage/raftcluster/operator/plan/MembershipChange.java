@@ -196,7 +196,10 @@ final class MembershipChange {
     }
     return Optional.of(
         UpdateOrder.updateFirst(situation)
-            .or(() -> ChangePreconditions.refused(situation, next, situation.configuration().learners()))
+            .or(
+                () ->
+                    ChangePreconditions.refused(
+                        situation, next, situation.configuration().learners()))
             .or(() -> ChangePreconditions.tooEarly(situation))
             .or(() -> confirmCaughtUp(situation, next))
             .or(() -> ChangePreconditions.transferLeader(situation, next))

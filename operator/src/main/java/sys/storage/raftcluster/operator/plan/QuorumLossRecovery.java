@@ -67,7 +67,9 @@ public final class QuorumLossRecovery {
         .map(
             request ->
                 rule.apply(request)
-                    .map(step -> isWithdrawn(desired, seen, request, step) ? command.withdraw() : step))
+                    .map(
+                        step ->
+                            isWithdrawn(desired, seen, request, step) ? command.withdraw() : step))
         .orElseGet(() -> Optional.of(nonsense(text)));
   }
 
@@ -139,15 +141,16 @@ public final class QuorumLossRecovery {
               survivor.lastTerm(),
               survivor.lastIndex(),
               claimsOfOthers(desired, seen, request));
-      return command(desired).begin(
-          request.boundTo(binding),
-          ProgressReason.RECOVERY_BEGINS,
-          "create a new cluster from %s; %s"
-              .formatted(
-                  end(survivor),
-                  desired.retainStorage()
-                      ? RETAINED
-                      : "the claims of all other members are deleted afterwards"));
+      return command(desired)
+          .begin(
+              request.boundTo(binding),
+              ProgressReason.RECOVERY_BEGINS,
+              "create a new cluster from %s; %s"
+                  .formatted(
+                      end(survivor),
+                      desired.retainStorage()
+                          ? RETAINED
+                          : "the claims of all other members are deleted afterwards"));
     }
     Optional<Action> exclusion =
         FormerMembers.exclude(desired, seen, id.name()).or(() -> serviceNotWritten(desired, seen));
@@ -406,9 +409,8 @@ public final class QuorumLossRecovery {
     return any || !hasAllVoters(situation)
         ? Optional.empty()
         : Optional.of(
-            command(situation.desired()).finish(
-                ProgressReason.RECOVERED,
-                recovered(situation, request)));
+            command(situation.desired())
+                .finish(ProgressReason.RECOVERED, recovered(situation, request)));
   }
 
   private static boolean hasAllVoters(Situation situation) {

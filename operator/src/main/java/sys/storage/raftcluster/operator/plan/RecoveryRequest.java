@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 
 /**
  * The parsed value of the force-new-cluster annotation. A user writes {@code MEMBER/CLUSTER_ID} to
- * make that member the only voter of a new cluster. Before it acts, the operator notes it with {@code
- * /INCARNATION/TERM.INDEX/CLAIM_UIDS}, so that the request cannot affect disks that are created
- * later.
+ * make that member the only voter of a new cluster. Before it acts, the operator notes it with
+ * {@code /INCARNATION/TERM.INDEX/CLAIM_UIDS}, so that the request cannot affect disks that are
+ * created later.
  *
  * @param member name of the surviving member
  * @param clusterId id of the cluster that lost its majority. The user gives it as a confirmation

@@ -181,7 +181,11 @@ final class StorageMove {
     ObservedClaim claim = due.stream().filter(leads.negate()).findFirst().orElseGet(due::getFirst);
     return drain(situation)
         .or(() -> ChangePreconditions.tooEarly(situation))
-        .or(() -> leads.test(claim) ? MemberReplacement.handOver(situation, leader) : Optional.empty())
+        .or(
+            () ->
+                leads.test(claim)
+                    ? MemberReplacement.handOver(situation, leader)
+                    : Optional.empty())
         .orElseGet(() -> giveUp(situation, claim));
   }
 
@@ -231,7 +235,9 @@ final class StorageMove {
   private static String difference(DesiredState desired, Observation seen, ObservedClaim claim) {
     return "claim %s has %s, but the spec requests %s"
         .formatted(
-            claim.name(), seen.storage().requestOf(claim).orElseThrow().text(), desired.volume().text());
+            claim.name(),
+            seen.storage().requestOf(claim).orElseThrow().text(),
+            desired.volume().text());
   }
 
   static Action waiting(String text) {

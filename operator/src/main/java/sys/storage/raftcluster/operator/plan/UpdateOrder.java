@@ -43,7 +43,9 @@ final class UpdateOrder {
     List<ObservedPod> pods =
         voters.stream().flatMap(voter -> situation.seen().podOf(voter).stream()).toList();
     List<ObservedPod> steady =
-        pods.stream().filter(it -> it.readiness() == Readiness.STEADY && !it.terminating()).toList();
+        pods.stream()
+            .filter(it -> it.readiness() == Readiness.STEADY && !it.terminating())
+            .toList();
     long leaving = steady.stream().filter(pod -> !stays(situation, pod)).count();
     long updated =
         steady.stream()

@@ -46,7 +46,8 @@ final class VolumeProof {
     }
     if (probe.mounted().isEmpty()) {
       return probe.failure().isEmpty()
-          ? StorageMove.waiting("pod %s tests a volume with %s".formatted(probe.pod(), wanted.text()))
+          ? StorageMove.waiting(
+              "pod %s tests a volume with %s".formatted(probe.pod(), wanted.text()))
           : StorageMove.refused(
               ("pod %s could not use a volume with %s (%s): correct the spec or the storage class,"
                       + " or delete the pod to try again")
@@ -59,7 +60,9 @@ final class VolumeProof {
     }
     return write(
         new VolumeApproval(
-            wanted, desired.volumes().generation(), claims.stream().map(ObservedClaim::uid).toList()),
+            wanted,
+            desired.volumes().generation(),
+            claims.stream().map(ObservedClaim::uid).toList()),
         ProgressReason.VOLUMES_APPROVED,
         "a volume with %s works: replace the members one at a time".formatted(wanted.text()));
   }

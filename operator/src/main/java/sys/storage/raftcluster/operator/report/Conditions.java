@@ -94,8 +94,12 @@ final class Conditions {
               false,
               HealthReason.QUORUM_LOST,
               "a majority of the members does not answer, so nothing can be written"
-                  + LostVolumes.withoutLeader(it).map(lost -> ": " + lost.text()).orElseGet(() -> (silentPodsRun(it) ? " until it does" : ": bring their pods back")
-                  + lastResort(it)));
+                  + LostVolumes.withoutLeader(it)
+                      .map(lost -> ": " + lost.text())
+                      .orElseGet(
+                          () ->
+                              (silentPodsRun(it) ? " until it does" : ": bring their pods back")
+                                  + lastResort(it)));
       case HIBERNATED ->
           new Verdict(
               false,
@@ -104,7 +108,11 @@ final class Conditions {
                   ? "spec.replicas is 0: no member is running"
                   : "the members are starting again");
       case RECONFIGURING ->
-          plannedRestart(it).orElseGet(() -> new Verdict(false, HealthReason.RECONFIGURING, "a membership change is in progress"));
+          plannedRestart(it)
+              .orElseGet(
+                  () ->
+                      new Verdict(
+                          false, HealthReason.RECONFIGURING, "a membership change is in progress"));
       case DEGRADED ->
           it.situation()
               .map(situation -> unhealthy(it, situation))
@@ -207,8 +215,11 @@ final class Conditions {
       case DEGRADED -> new Verdict(true, HealthReason.NO_LEADER, noLeader(it));
       case QUORUM_LOST -> new Verdict(true, HealthReason.QUORUM_LOST, quorumLost(it));
       case PENDING, READY, RECONFIGURING, HIBERNATED ->
-          plannedRestart(it).or(() -> HealthDiagnosis.tolerated(it)
-              .map(text -> new Verdict(false, HealthReason.TOLERATED, text)))
+          plannedRestart(it)
+              .or(
+                  () ->
+                      HealthDiagnosis.tolerated(it)
+                          .map(text -> new Verdict(false, HealthReason.TOLERATED, text)))
               .or(() -> FaultTolerance.localVolumes(it))
               .orElseGet(() -> new Verdict(false, HealthReason.AS_EXPECTED, asExpected(it)));
     };

@@ -56,7 +56,9 @@ final class LostVolumes {
         + " writes may be lost, and "
         + it.seen()
             .active()
-            .max(Comparator.comparingLong(NodeStatus::lastTerm).thenComparingLong(NodeStatus::lastIndex))
+            .max(
+                Comparator.comparingLong(NodeStatus::lastTerm)
+                    .thenComparingLong(NodeStatus::lastIndex))
             .map(
                 survivor ->
                     "run kubectl annotate raftcluster -n %s %s %s=%s/%s"

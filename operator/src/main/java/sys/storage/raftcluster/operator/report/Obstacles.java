@@ -182,7 +182,9 @@ final class Obstacles {
     return pod.problem().isEmpty()
         && (pod.terminating()
             || ((pod.readiness() == Readiness.DOWN || pod.readiness() == Readiness.STARTING)
-                && it.seen().answering().noneMatch(node -> node.member().name().equals(pod.name()))));
+                && it.seen()
+                    .answering()
+                    .noneMatch(node -> node.member().name().equals(pod.name()))));
   }
 
   private static boolean isUpdating(ReportInputs it) {

@@ -57,7 +57,9 @@ final class PlannedRestart {
         && pod.readiness().hasServed()
         && it.seen()
             .node(ordinal)
-            .filter(node -> it.situation().stream().allMatch(s -> s.live().contains(node.member().id())))
+            .filter(
+                node ->
+                    it.situation().stream().allMatch(s -> s.live().contains(node.member().id())))
             .isPresent();
   }
 

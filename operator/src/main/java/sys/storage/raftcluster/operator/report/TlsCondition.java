@@ -101,16 +101,21 @@ final class TlsCondition {
   }
 
   private static Conditions.Verdict changing(AuthorityChange step, String secret) {
-    String advice = "; clients need both CAs, which ca.crt of the Secret %s holds".formatted(secret);
+    String advice =
+        "; clients need both CAs, which ca.crt of the Secret %s holds".formatted(secret);
     return step.presented()
         ? new Conditions.Verdict(
             true,
             TlsReason.RETIRING_OLD_AUTHORITY,
-            "the members switch to the new CA's certificate, and trust the old CA until " + step.until() + advice)
+            "the members switch to the new CA's certificate, and trust the old CA until "
+                + step.until()
+                + advice)
         : new Conditions.Verdict(
             true,
             TlsReason.INTRODUCING_NEW_AUTHORITY,
-            "the members learn the new CA, and present the old certificate until " + step.until() + advice);
+            "the members learn the new CA, and present the old certificate until "
+                + step.until()
+                + advice);
   }
 
   /** Returns an event if a step of a change of the certificate authority has just begun. */

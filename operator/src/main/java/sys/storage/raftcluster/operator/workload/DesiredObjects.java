@@ -128,7 +128,10 @@ public final class DesiredObjects {
       case READ_SERVICE -> serviceForClients(names.readReplicas(), Labels.readReplicas(names));
       case READ_REPLICAS ->
           ReadReplicaSets.build(
-              cluster, names, metadata(names.readReplicas()), rolled().template(),
+              cluster,
+              names,
+              metadata(names.readReplicas()),
+              rolled().template(),
               ClaimTemplates.ofReadReplica(cluster, existing));
     };
   }

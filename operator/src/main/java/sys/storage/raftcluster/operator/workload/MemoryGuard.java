@@ -70,7 +70,8 @@ public final class MemoryGuard {
       StatefulSet set = existing.get();
       Optional<MemoryReduction> reduction = reduction(cluster, existing);
       if (reduction.isPresent()) {
-        String larger = larger(set).orElseGet(() -> PinnedPodTemplate.inUse(set, wanted.template()));
+        String larger =
+            larger(set).orElseGet(() -> PinnedPodTemplate.inUse(set, wanted.template()));
         if (reduction.get().isRefusedFor(recordedData(cluster))) {
           return keep(set, larger);
         }

@@ -23,7 +23,8 @@ import sys.storage.raftcluster.api.RaftCluster;
  * @param restartWish the part of that wish which needs a restart, as a digest
  * @param former the template as text, if it differs from the one that this operator would build
  */
-record PinnedPodTemplate(PodTemplateSpec template, String wish, String restartWish, Optional<String> former) {
+record PinnedPodTemplate(
+    PodTemplateSpec template, String wish, String restartWish, Optional<String> former) {
 
   /**
    * Annotation with the digest of the template that the operator would have built when it last
@@ -32,8 +33,8 @@ record PinnedPodTemplate(PodTemplateSpec template, String wish, String restartWi
   static final String WISH = "storage.sys/pod-template-wish";
 
   /**
-   * Annotation with the template in use, if it is not the newest one. The copy is needed
-   * because others may modify the StatefulSet's actual template.
+   * Annotation with the template in use, if it is not the newest one. The copy is needed because
+   * others may modify the StatefulSet's actual template.
    */
   static final String TEMPLATE = "storage.sys/pod-template";
 
@@ -53,7 +54,10 @@ record PinnedPodTemplate(PodTemplateSpec template, String wish, String restartWi
         .map(
             text ->
                 new PinnedPodTemplate(
-                    JSON.unmarshal(text, PodTemplateSpec.class), wish, restartWish, Optional.of(text)))
+                    JSON.unmarshal(text, PodTemplateSpec.class),
+                    wish,
+                    restartWish,
+                    Optional.of(text)))
         // An earlier operator may have seen this generation, and ignored its spec.auth.
         .filter(
             former ->

@@ -39,7 +39,8 @@ record PodMemory(OptionalLong limit, MemorySplit asked) {
 
   static PodMemory of(ResourceRequirements resources, List<EnvVar> environment) {
     OptionalLong limit = JvmMemoryBudget.limit(resources).stream().map(it -> it >> 20).findAny();
-    MemorySplit usual = limit.isPresent() ? MemorySplit.of(limit.getAsLong()) : MemorySplit.DEFAULTS;
+    MemorySplit usual =
+        limit.isPresent() ? MemorySplit.of(limit.getAsLong()) : MemorySplit.DEFAULTS;
     return new PodMemory(
         limit,
         new MemorySplit(

@@ -17,8 +17,9 @@ import sys.storage.raftcluster.api.RaftClusterSpec;
  * Changes the labels and annotations of running pods. Any change of the pod template would restart
  * them, so the template stays {@linkplain PinnedPodTemplate pinned} until the next rolling update.
  *
- * <p>A change of {@code podAnnotations} does restart the pods, because webhooks read them when a pod
- * is created. The exception is the removal of a restart command, which a sync may do at any time.
+ * <p>A change of {@code podAnnotations} does restart the pods, because webhooks read them when a
+ * pod is created. The exception is the removal of a restart command, which a sync may do at any
+ * time.
  */
 public final class PodMetadata {
 
@@ -66,7 +67,8 @@ public final class PodMetadata {
       labels.putAll(spec.podLabels());
       patch.inherit(labels, spec.annotations());
       var reserved = new TreeSet<>(Labels.of(cluster.getMetadata().getName()).keySet());
-      reserved.addAll(List.of(Labels.TLS, Labels.POD_NAME, ServingLabel.KEY, "controller-revision-hash"));
+      reserved.addAll(
+          List.of(Labels.TLS, Labels.POD_NAME, ServingLabel.KEY, "controller-revision-hash"));
       var ofTemplate = new TreeSet<>(spec.podAnnotations().keySet());
       ofTemplate.add(PodTemplates.SCRATCH_VOLUMES);
       patch.keep(reserved, ofTemplate);

@@ -38,7 +38,11 @@ final class ReadReplicaSets {
    *     voters nor read replicas
    */
   static StatefulSet build(
-      RaftCluster cluster, Names names, ObjectMeta metadata, PodTemplateSpec voters, PersistentVolumeClaimSpec claim) {
+      RaftCluster cluster,
+      Names names,
+      ObjectMeta metadata,
+      PodTemplateSpec voters,
+      PersistentVolumeClaimSpec claim) {
     // A hibernating cluster has no leader to follow.
     int replicas = cluster.getSpec().replicas() == 0 ? 0 : cluster.getSpec().readReplicas();
     return new StatefulSetBuilder()

@@ -144,7 +144,13 @@ class ClientRoutingTest {
   }
 
   private List<String> selected() {
-    return client.pods().inNamespace("default").withLabel("storage.sys/serving", "true").list().getItems().stream()
+    return client
+        .pods()
+        .inNamespace("default")
+        .withLabel("storage.sys/serving", "true")
+        .list()
+        .getItems()
+        .stream()
         .map(pod -> pod.getMetadata().getName())
         .toList();
   }

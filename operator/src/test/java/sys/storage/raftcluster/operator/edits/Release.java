@@ -27,7 +27,8 @@ public final class Release {
     ObjectNode resource =
         Json.object().put("apiVersion", "storage.sys/v1").put("kind", "RaftCluster");
     resource.putObject("metadata").put("name", "demo").put("namespace", "default");
-    ObjectNode spec = resource.putObject("spec").put("replicas", replicas).put("image", Machine.IMAGE);
+    ObjectNode spec =
+        resource.putObject("spec").put("replicas", replicas).put("image", Machine.IMAGE);
     spec.putObject("reconfig").put("rateLimit", "1000/s").put("cooldownSeconds", 0);
     cluster.api.create(cluster.clusters, "default", resource, TOOL);
     cluster.alignClock();
@@ -61,7 +62,10 @@ public final class Release {
     for (int i = 0; i < passes && cluster.verdict() == ToolVerdict.IN_PROGRESS; i++) {
       cluster.pass();
       for (JsonNode it : cluster.resource().orElseThrow().at("/status/conditions")) {
-        shown.add("%s=%s %s".formatted(Json.text(it, "type"), Json.text(it, "status"), Json.text(it, "reason")));
+        shown.add(
+            "%s=%s %s"
+                .formatted(
+                    Json.text(it, "type"), Json.text(it, "status"), Json.text(it, "reason")));
       }
     }
     return cluster.verdict();
@@ -74,7 +78,8 @@ public final class Release {
 
   /** Deletes the operator's CA, so that the operator introduces a new one. */
   public void replaceAuthority() throws InterruptedException {
-    cluster.api.delete(cluster.api.type("secrets"), "default", "demo-raft-authority", DeleteOptions.PLAIN);
+    cluster.api.delete(
+        cluster.api.type("secrets"), "default", "demo-raft-authority", DeleteOptions.PLAIN);
     for (int i = 0; i < PATIENCE && cluster.verdict() == ToolVerdict.CURRENT; i++) {
       cluster.pass();
     }
@@ -82,7 +87,12 @@ public final class Release {
 
   /** The reasons of all events so far. */
   public List<String> events() {
-    return cluster.api.list(cluster.api.type("events"), Optional.of("default"), _ -> true)
-        .documents().stream().map(it -> Json.text(it, "reason")).toList();
+    return cluster
+        .api
+        .list(cluster.api.type("events"), Optional.of("default"), _ -> true)
+        .documents()
+        .stream()
+        .map(it -> Json.text(it, "reason"))
+        .toList();
   }
 }

@@ -30,7 +30,12 @@ public final class SyncingUser {
   private static final int QUIET_PASSES = 3;
   private static final List<String> KINDS =
       List.of(
-          "statefulsets", "services", "poddisruptionbudgets", "secrets", "pods", "persistentvolumeclaims");
+          "statefulsets",
+          "services",
+          "poddisruptionbudgets",
+          "secrets",
+          "pods",
+          "persistentvolumeclaims");
 
   private final EditedCluster cluster;
   private final SplittableRandom random;
@@ -85,7 +90,8 @@ public final class SyncingUser {
       }
       cluster.pass();
       objects()
-          .forEach(it -> uids.computeIfAbsent(Meta.name(it), _ -> new TreeSet<>()).add(Meta.uid(it)));
+          .forEach(
+              it -> uids.computeIfAbsent(Meta.name(it), _ -> new TreeSet<>()).add(Meta.uid(it)));
     }
   }
 
@@ -96,7 +102,8 @@ public final class SyncingUser {
         () -> {
           states.add(
               List.of(
-                  objects().stream().map(Meta::resourceVersion).toList(), cluster.members.toString()));
+                  objects().stream().map(Meta::resourceVersion).toList(),
+                  cluster.members.toString()));
           String progress = new HastyUser(cluster).reads("Progressing");
           return cluster.members.voters().size() == 3
               && progress.startsWith("False")
@@ -116,6 +123,8 @@ public final class SyncingUser {
 
   /** How many objects have had each of the names that begin with the prefix and end with 0 to 2. */
   public List<Integer> lives(String prefix) {
-    return IntStream.range(0, 3).mapToObj(i -> uids.getOrDefault(prefix + i, Set.of()).size()).toList();
+    return IntStream.range(0, 3)
+        .mapToObj(i -> uids.getOrDefault(prefix + i, Set.of()).size())
+        .toList();
   }
 }

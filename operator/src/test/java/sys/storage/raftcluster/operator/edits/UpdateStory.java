@@ -126,7 +126,10 @@ public final class UpdateStory {
         .map(
             it ->
                 String.join(
-                    " ", Json.text(it, "status"), Json.text(it, "reason"), Json.text(it, "message")))
+                    " ",
+                    Json.text(it, "status"),
+                    Json.text(it, "reason"),
+                    Json.text(it, "message")))
         .findFirst()
         .orElse("");
   }
@@ -136,6 +139,9 @@ public final class UpdateStory {
   }
 
   private List<ObjectNode> pods() {
-    return cluster.api.list(cluster.api.type("pods"), Optional.of("default"), _ -> true).documents();
+    return cluster
+        .api
+        .list(cluster.api.type("pods"), Optional.of("default"), _ -> true)
+        .documents();
   }
 }

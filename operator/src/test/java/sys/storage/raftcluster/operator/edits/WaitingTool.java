@@ -26,7 +26,8 @@ final class WaitingTool {
     for (String name : wanted) {
       require(cluster.members.serves(wanted.indexOf(name)), name + " does not serve");
       require(
-          Json.stream(find(cluster, "pods", name).at("/spec/containers")).anyMatch(it -> runs(it, spec)),
+          Json.stream(find(cluster, "pods", name).at("/spec/containers"))
+              .anyMatch(it -> runs(it, spec)),
           name + " has another image or environment");
       JsonNode claim = find(cluster, "persistentvolumeclaims", "data-" + name);
       require(
@@ -37,7 +38,8 @@ final class WaitingTool {
 
   private static boolean runs(JsonNode container, JsonNode spec) {
     return container.path("image").equals(spec.path("image"))
-        && Json.stream(spec.path("env")).allMatch(Json.stream(container.path("env")).toList()::contains);
+        && Json.stream(spec.path("env"))
+            .allMatch(Json.stream(container.path("env")).toList()::contains);
   }
 
   private static JsonNode find(EditedCluster cluster, String type, String name) {

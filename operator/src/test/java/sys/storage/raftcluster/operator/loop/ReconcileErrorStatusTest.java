@@ -37,8 +37,10 @@ class ReconcileErrorStatusTest {
   @Test
   void onlyAnErrorThatLastsFailsARelease() {
     var error = new IllegalStateException("a defect");
-    RaftClusterStatus first = ReconcileErrorStatus.of(RaftClusterStatus.EMPTY, 2, error, Instant.EPOCH);
-    RaftClusterStatus later = ReconcileErrorStatus.of(first, 2, error, Instant.EPOCH.plusSeconds(120));
+    RaftClusterStatus first =
+        ReconcileErrorStatus.of(RaftClusterStatus.EMPTY, 2, error, Instant.EPOCH);
+    RaftClusterStatus later =
+        ReconcileErrorStatus.of(first, 2, error, Instant.EPOCH.plusSeconds(120));
 
     assertThat(ToolVerdict.of(2, first)).isEqualTo(ToolVerdict.IN_PROGRESS);
     assertThat(ToolVerdict.of(2, later)).isEqualTo(ToolVerdict.FAILED);

@@ -89,7 +89,8 @@ class StorageEditsTest {
     edit("{'replicas': 3, 'storageClassName': 'fast', 'replaceVolumes': true}");
     settle();
 
-    assertThat(user.lists(CLAIMS, CLASS).values()).containsExactly("fast", "fast", "fast", "standard");
+    assertThat(user.lists(CLAIMS, CLASS).values())
+        .containsExactly("fast", "fast", "fast", "standard");
     assertThat(user.lists("persistentvolumes", UID)).containsAllEntriesOf(volumes).hasSize(7);
     assertThat(user.lists("pods", UID)).containsOnlyKeys("demo-0", "demo-1", "demo-2");
   }

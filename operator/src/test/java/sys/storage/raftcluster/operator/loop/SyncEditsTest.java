@@ -42,16 +42,19 @@ class SyncEditsTest {
             new EditedCluster(
                 volumes,
                 types,
-                (client, nodes, clock) -> TestOperator.of(new ApiServerWrites(client, clock), nodes, clock)),
+                (client, nodes, clock) ->
+                    TestOperator.of(new ApiServerWrites(client, clock), nodes, clock)),
             TestSeed.VALUE);
   }
 
   @Test
   void labelsAndAnnotationsComeAndGoWithoutARestart() throws InterruptedException {
-    user.specifies("{'readReplicas':1,'labels':{'x/a':'1','x/b':'1'},'annotations':{'x/c':'1'}}").waits();
+    user.specifies("{'readReplicas':1,'labels':{'x/a':'1','x/b':'1'},'annotations':{'x/c':'1'}}")
+        .waits();
     List<JsonNode> templates = templates();
 
-    user.specifies("{'readReplicas':1,'labels':{'x/a':'2','x/d':'1'},'annotations':{'x/e':'1'}}").waits();
+    user.specifies("{'readReplicas':1,'labels':{'x/a':'2','x/d':'1'},'annotations':{'x/e':'1'}}")
+        .waits();
     assertAllHave("x/a=2", "x/d=1", "x/e=1");
     user.specifies("{'readReplicas':1,'labels':{'x/a':'2','x/d':'1'}}").waits();
     assertAllHave("x/a=2", "x/d=1");
@@ -85,7 +88,8 @@ class SyncEditsTest {
   @Test
   void aRestartThatASyncRemovesHalfwayRestartsEachMemberOnce() throws InterruptedException {
     user.specifies("{}").waits();
-    user.specifies("{'podAnnotations':{'restarted':'1'}}").waitsUntil(() -> user.lives("demo-").contains(2));
+    user.specifies("{'podAnnotations':{'restarted':'1'}}")
+        .waitsUntil(() -> user.lives("demo-").contains(2));
     user.specifies("{}").waits();
 
     assertThat(user.lives("demo-")).containsExactly(2, 2, 2);

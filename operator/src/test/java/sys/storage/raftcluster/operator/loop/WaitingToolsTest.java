@@ -30,12 +30,14 @@ class WaitingToolsTest {
         new EditedCluster(
             volumes,
             TestOperator.types(),
-            (client, nodes, clock) -> TestOperator.of(new ApiServerWrites(client, clock), nodes, clock));
+            (client, nodes, clock) ->
+                TestOperator.of(new ApiServerWrites(client, clock), nodes, clock));
   }
 
   private Release install(int replicas) throws InterruptedException {
     var release = new Release(cluster, replicas);
-    assertThat(cluster.resource().orElseThrow().at("/status/observedGeneration").asLong()).isEqualTo(-1);
+    assertThat(cluster.resource().orElseThrow().at("/status/observedGeneration").asLong())
+        .isEqualTo(-1);
     assertThat(release.await()).isEqualTo(CURRENT);
     return release;
   }
@@ -49,7 +51,8 @@ class WaitingToolsTest {
   void aBrokenImageFailsAndItsRollbackDoesNot(int replicas) throws InterruptedException {
     Release release = install(replicas);
     assertThat(release.upgrade(spec -> spec.put("image", "typo")).await()).isEqualTo(FAILED);
-    assertThat(release.shown()).containsSubsequence("Stalled=Unknown ImagePullFailed", "Stalled=True ImagePullFailed");
+    assertThat(release.shown())
+        .containsSubsequence("Stalled=Unknown ImagePullFailed", "Stalled=True ImagePullFailed");
 
     cluster.stopKubernetes(true);
     assertThat(release.restoreImage().await(20)).isEqualTo(IN_PROGRESS);
@@ -84,8 +87,10 @@ class WaitingToolsTest {
   @Test
   void aMissingSecretOrReadReplicaGetsTimeToAppear() throws InterruptedException {
     Release release = install(1);
-    assertThat(release.upgrade(spec -> spec.put("readReplicas", 1)).await(8)).isEqualTo(IN_PROGRESS);
-    release.upgrade(spec -> spec.putObject("tls").put("secretName", "late").put("selfSigned", false));
+    assertThat(release.upgrade(spec -> spec.put("readReplicas", 1)).await(8))
+        .isEqualTo(IN_PROGRESS);
+    release.upgrade(
+        spec -> spec.putObject("tls").put("secretName", "late").put("selfSigned", false));
     assertThat(release.await(20)).isEqualTo(IN_PROGRESS);
     assertThat(release.shown()).contains("Stalled=Unknown CertificateNotFound");
   }
@@ -103,7 +108,8 @@ class WaitingToolsTest {
 
   @Test
   void aChangeOfTheAuthorityShowsItsSteps() throws InterruptedException {
-    var release = new Release(cluster, 1).upgrade(spec -> spec.putObject("tls").put("selfSigned", true));
+    var release =
+        new Release(cluster, 1).upgrade(spec -> spec.putObject("tls").put("selfSigned", true));
     assertThat(release.await()).isEqualTo(CURRENT);
     release.replaceAuthority();
     for (int step = 0; step < 2; step++) {
@@ -111,7 +117,10 @@ class WaitingToolsTest {
       cluster.skip(Duration.ofMinutes(4));
     }
     assertThat(release.await()).isEqualTo(CURRENT);
-    assertThat(release.shown()).containsSubsequence("Encrypted=True IntroducingNewAuthority", "Encrypted=True RetiringOldAuthority");
-    assertThat(release.events()).containsOnlyOnce("IntroducingNewAuthority", "RetiringOldAuthority");
+    assertThat(release.shown())
+        .containsSubsequence(
+            "Encrypted=True IntroducingNewAuthority", "Encrypted=True RetiringOldAuthority");
+    assertThat(release.events())
+        .containsOnlyOnce("IntroducingNewAuthority", "RetiringOldAuthority");
   }
 }

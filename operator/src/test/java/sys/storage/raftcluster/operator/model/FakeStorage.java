@@ -87,7 +87,8 @@ public final class FakeStorage {
 
   Map<String, VolumeRequest> requests() {
     return world.claims.values().stream()
-        .collect(Collectors.toMap(it -> it.uid, it -> new VolumeRequest(it.storageClass, it.bytes)));
+        .collect(
+            Collectors.toMap(it -> it.uid, it -> new VolumeRequest(it.storageClass, it.bytes)));
   }
 
   boolean templateIsOutdated(RaftCluster cluster) {

@@ -60,7 +60,9 @@ public final class Incidents {
     return new Incident.Series(
         List.of(
             new Incident.Volumes(
-                classes.get(random.nextInt(classes.size())), random.nextInt(1, 3), random.nextInt(4) > 0),
+                classes.get(random.nextInt(classes.size())),
+                random.nextInt(1, 3),
+                random.nextInt(4) > 0),
             new Incident.Passes(random.nextInt(1, 16))));
   }
 

@@ -76,7 +76,9 @@ final class Informers {
 
   KubernetesObjects objects() {
     return new KubernetesObjects(workload(), pods(), staleClaims.orElseGet(this::claims))
-        .with(world.storage.observed(staleClaims.isPresent() ? staleRequests : world.storage.requests()))
+        .with(
+            world.storage.observed(
+                staleClaims.isPresent() ? staleRequests : world.storage.requests()))
         .with(nodesReadable ? topology() : ObservedTopology.UNKNOWN);
   }
 

@@ -88,34 +88,35 @@ final class ModelNode implements AdminApi, StandbyApi {
       boolean committed,
       Configuration configuration,
       List<NodeStatus.Peer> peers) {
-    var status = new NodeStatus(
-        Member.of(disk.id),
-        disk.state(),
-        disk.clusterId,
-        role,
-        raft.term,
-        raft.leader.map(Member::of),
-        ConfigurationView.of(index, committed, configuration),
-        1,
-        100,
-        100,
-        100,
-        100,
-        3,
-        0,
-        100,
-        peers,
-        "safe",
-        List.copyOf(disk.violations),
-        Optional.of(new NodeStatus.FeatureLevel(7, 11)),
-        Optional.empty(),
-        Optional.ofNullable(world.tls.get(ordinal))
-            .map(mode -> new NodeStatus.Tls(mode, "2027-01-01T00:00:00Z")),
-        Optional.empty(),
-        world.standby.status(disk),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    var status =
+        new NodeStatus(
+            Member.of(disk.id),
+            disk.state(),
+            disk.clusterId,
+            role,
+            raft.term,
+            raft.leader.map(Member::of),
+            ConfigurationView.of(index, committed, configuration),
+            1,
+            100,
+            100,
+            100,
+            100,
+            3,
+            0,
+            100,
+            peers,
+            "safe",
+            List.copyOf(disk.violations),
+            Optional.of(new NodeStatus.FeatureLevel(7, 11)),
+            Optional.empty(),
+            Optional.ofNullable(world.tls.get(ordinal))
+                .map(mode -> new NodeStatus.Tls(mode, "2027-01-01T00:00:00Z")),
+            Optional.empty(),
+            world.standby.status(disk),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
     return world.storage.dataBytes.map(status::withStateBytes).orElse(status);
   }
 

@@ -178,7 +178,9 @@ public final class Sequence {
     }
     RaftClusterSpec spec = Specs.asked(replicas, gibibytes, paused, retain);
     if (asksForVolumes()) {
-      spec = Specs.edited(spec, Map.of("storageClassName", storageClass, "replaceVolumes", replaceVolumes));
+      spec =
+          Specs.edited(
+              spec, Map.of("storageClassName", storageClass, "replaceVolumes", replaceVolumes));
     }
     world.specify(healing ? Specs.healing(spec, HEAL_AFTER_SECONDS) : spec);
   }

@@ -110,7 +110,10 @@ public final class Syncs {
             ProgressReason.MEMBER_REPLACED,
             ProgressReason.RECOVERY_BEGINS,
             ProgressReason.RECOVERED);
-    return world.writes.notices().stream().map(ClusterEvent::reason).filter(wanted::contains).toList();
+    return world.writes.notices().stream()
+        .map(ClusterEvent::reason)
+        .filter(wanted::contains)
+        .toList();
   }
 
   private void commit(String annotation, String value) {

@@ -16,7 +16,9 @@ public enum ToolVerdict {
       return FAILED;
     }
     // The health rules and kubectl wait accept a hibernated cluster too.
-    return has(status, "Ready", "False") && !has(status, "UpToDate", "True") ? IN_PROGRESS : CURRENT;
+    return has(status, "Ready", "False") && !has(status, "UpToDate", "True")
+        ? IN_PROGRESS
+        : CURRENT;
   }
 
   private static boolean has(RaftClusterStatus status, String type, String value) {

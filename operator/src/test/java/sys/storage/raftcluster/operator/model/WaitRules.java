@@ -21,7 +21,8 @@ final class WaitRules {
     long bytes = Quantity.parse(world.spec().storageSize()).getNumericalAmount().longValue();
     for (FakePod pod : world.pods.values()) {
       if (pod.revision != world.revision() || !world.isAvailable(pod)) {
-        return Optional.of("pod %d does not serve with the current template".formatted(pod.ordinal));
+        return Optional.of(
+            "pod %d does not serve with the current template".formatted(pod.ordinal));
       }
       // The real operator lists the claims before each report.
       if (world.claim(pod.ordinal).bytes < bytes && !world.informers.showOlderClaims()) {

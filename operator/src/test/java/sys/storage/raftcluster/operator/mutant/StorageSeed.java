@@ -14,6 +14,7 @@ public final class StorageSeed implements LongFunction<Map<String, String>> {
   public Map<String, String> apply(long seed) {
     var random = new SplittableRandom(seed);
     return PlannerSeed.verdict(
-        () -> Sequence.on(Layout.any(random)).play(Incidents.list(random, Incidents::anyWithMoves)));
+        () ->
+            Sequence.on(Layout.any(random)).play(Incidents.list(random, Incidents::anyWithMoves)));
   }
 }

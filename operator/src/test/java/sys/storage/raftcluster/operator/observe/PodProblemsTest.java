@@ -17,7 +17,6 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import sys.storage.raftcluster.operator.Main;
 
 class PodProblemsTest {
 
@@ -40,7 +39,8 @@ class PodProblemsTest {
   @ParameterizedTest
   @ValueSource(strings = {"RunContainerError", "CrashLoopBackOff"})
   void anImageThatCannotBeRunIsOneProblemInAllItsStates(String reason) {
-    Pod pod = pod(s -> s.withState(waiting(reason)).withLastState(ended(128, "no such executable")));
+    Pod pod =
+        pod(s -> s.withState(waiting(reason)).withLastState(ended(128, "no such executable")));
     PodProblem problem = problem(pod).orElseThrow();
     assertThat(problem.kind()).isEqualTo(PodProblem.Kind.NODE_FAILS);
     assertThat(problem.text()).contains("no such executable");

@@ -207,7 +207,11 @@ final class PlacedScene {
       volumes.put(
           "claim-uid-" + i,
           new ObservedVolume(
-              "volume-" + i, nodes.containsKey(node) ? Set.of(node) : Set.of(), true, node, Optional.ofNullable(deletedAt.get(node))));
+              "volume-" + i,
+              nodes.containsKey(node) ? Set.of(node) : Set.of(),
+              true,
+              node,
+              Optional.ofNullable(deletedAt.get(node))));
     }
     return new Observation(
         it.recorded(),

@@ -93,7 +93,7 @@ class ReadReplicasTest {
             false,
             DesiredVolumes.ANY,
             Optional.empty(),
-        asked.cooldown()),
+            asked.cooldown()),
         new Observation(
             seen.recorded(),
             seen.workload(),

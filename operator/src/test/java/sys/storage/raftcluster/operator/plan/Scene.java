@@ -430,9 +430,15 @@ final class Scene extends Wishes {
     Map<ManagedObject, String> differing = new EnumMap<>(ManagedObject.class);
     wrong.forEach(piece -> differing.put(piece, "altered"));
     return new Observation(
-        new RecordedStatus(recordedId, bootstrapped, lastStart, shown, growthRefused, Set.of(),
-        Optional.empty(),
-        0),
+        new RecordedStatus(
+            recordedId,
+            bootstrapped,
+            lastStart,
+            shown,
+            growthRefused,
+            Set.of(),
+            Optional.empty(),
+            0),
         new ObservedWorkload(
             Optional.of(replicas),
             budget,

@@ -56,14 +56,16 @@ class WaitReportTest {
   private void report(DesiredState desired, Observation seen) {
     now = now.plusSeconds(60);
     Action action = Planner.plan(desired, seen, Scene.NOW);
-    var inputs = new ReportInputs(cluster, desired, seen, action, new Outcome.Pending(), Scene.CLUSTER, now);
+    var inputs =
+        new ReportInputs(cluster, desired, seen, action, new Outcome.Pending(), Scene.CLUSTER, now);
     RaftClusterStatus status = StatusReport.of(inputs);
     events.addAll(ClusterEvents.of(inputs, status));
     cluster.setStatus(status);
   }
 
   /** Copies a record with other values for the named components. */
-  private static <T extends Record> T with(Class<T> type, T record, Map<String, ?> changes) throws ReflectiveOperationException {
+  private static <T extends Record> T with(Class<T> type, T record, Map<String, ?> changes)
+      throws ReflectiveOperationException {
     var types = new ArrayList<Class<?>>();
     var values = new ArrayList<Object>();
     for (var part : type.getRecordComponents()) {
@@ -75,14 +77,23 @@ class WaitReportTest {
   }
 
   /** A settled cluster, with changes to its workload and to the status of each member. */
-  private static Observation settled(Map<String, ?> workload, Map<String, ?> member) throws ReflectiveOperationException {
+  private static Observation settled(Map<String, ?> workload, Map<String, ?> member)
+      throws ReflectiveOperationException {
     Observation seen = new Scene().observation();
     var nodes = new TreeMap<>(seen.nodes());
     for (var node : nodes.entrySet()) {
-      node.setValue(new LookupResult.Value<>(with(NodeStatus.class, node.getValue().asOptional().orElseThrow(), member)));
+      node.setValue(
+          new LookupResult.Value<>(
+              with(NodeStatus.class, node.getValue().asOptional().orElseThrow(), member)));
     }
-    return new Observation(seen.recorded(), with(ObservedWorkload.class, seen.workload(), workload), seen.pods(), seen.claims(), nodes,
-        new LookupResult.Value<>(with(NodeStatus.class, seen.leader().asOptional().orElseThrow(), member)));
+    return new Observation(
+        seen.recorded(),
+        with(ObservedWorkload.class, seen.workload(), workload),
+        seen.pods(),
+        seen.claims(),
+        nodes,
+        new LookupResult.Value<>(
+            with(NodeStatus.class, seen.leader().asOptional().orElseThrow(), member)));
   }
 
   private String condition(String type) {
@@ -112,7 +123,10 @@ class WaitReportTest {
 
   @Test
   void thePlannedRestartOfTheOnlyMemberIsNoLostQuorum() {
-    report(single().outdated(0), single().leaderless().noPod(0), single().leaderless().silentNode(0).pods(Readiness.STARTING, false, 0));
+    report(
+        single().outdated(0),
+        single().leaderless().noPod(0),
+        single().leaderless().silentNode(0).pods(Readiness.STARTING, false, 0));
     assertThat(condition("Ready")).startsWith("False PlannedRestart");
     assertThat(events).isEmpty();
   }
@@ -141,9 +155,19 @@ class WaitReportTest {
 
   @ParameterizedTest
   @CsvSource({", False", "v1, True Paused"})
-  void aPauseStallsForANewPasswordButNotForANewLeader(String known, String stalled) throws ReflectiveOperationException {
-    var auth = new ObservedAuth(new LookupResult.Value<>(new RootPassword("secret", "v2")), Set.of(), false, Optional.empty());
-    Observation seen = settled(Map.of("auth", Optional.of(auth)), Map.of("auth", Optional.of(new NodeStatus.Auth(true, true, Optional.ofNullable(known)))));
+  void aPauseStallsForANewPasswordButNotForANewLeader(String known, String stalled)
+      throws ReflectiveOperationException {
+    var auth =
+        new ObservedAuth(
+            new LookupResult.Value<>(new RootPassword("secret", "v2")),
+            Set.of(),
+            false,
+            Optional.empty());
+    Observation seen =
+        settled(
+            Map.of("auth", Optional.of(auth)),
+            Map.of(
+                "auth", Optional.of(new NodeStatus.Auth(true, true, Optional.ofNullable(known)))));
     DesiredState paused = with(DesiredState.class, new Scene().desired(), Map.of("paused", true));
     report(paused, seen);
     report(paused, seen);
@@ -151,20 +175,50 @@ class WaitReportTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, true, True Settled", "true, false, False DeliveringFiles", "false, true, False DeliveringFiles"})
-  void theMembersMustHaveLoadedTheirTlsFiles(boolean sameCertificate, boolean asksClients, String expected) throws ReflectiveOperationException {
-    cluster.setSpec(Specs.edited(Specs.replicas(3), Map.of("tls", Map.of("secretName", "mine", "selfSigned", false, "clientCertificates", true))));
+  @CsvSource({
+    "true, true, True Settled",
+    "true, false, False DeliveringFiles",
+    "false, true, False DeliveringFiles"
+  })
+  void theMembersMustHaveLoadedTheirTlsFiles(
+      boolean sameCertificate, boolean asksClients, String expected)
+      throws ReflectiveOperationException {
+    cluster.setSpec(
+        Specs.edited(
+            Specs.replicas(3),
+            Map.of(
+                "tls",
+                Map.of("secretName", "mine", "selfSigned", false, "clientCertificates", true))));
     var wanted = MemberKeyMaterial.selfSigned("demo", List.of("demo"), now);
-    var used = sameCertificate ? wanted : MemberKeyMaterial.selfSigned("demo", List.of("demo"), now);
-    ObservedTls tls = with(ObservedTls.class, ObservedTls.PLAIN, Map.of("asked", true, "stage", TlsStage.REQUIRED,
-        "template", TlsStage.Template.WITH_CERTIFICATE, "certified", Set.of("demo-0", "demo-1", "demo-2"),
-        "access", new MemberTlsSettings(Map.of(), List.of(), Optional.of(wanted))));
-    var loaded = new NodeStatus.Tls("required", used.notAfter().toString(), Optional.of(TlsFiles.digest(used.texts(), asksClients)));
+    var used =
+        sameCertificate ? wanted : MemberKeyMaterial.selfSigned("demo", List.of("demo"), now);
+    ObservedTls tls =
+        with(
+            ObservedTls.class,
+            ObservedTls.PLAIN,
+            Map.of(
+                "asked",
+                true,
+                "stage",
+                TlsStage.REQUIRED,
+                "template",
+                TlsStage.Template.WITH_CERTIFICATE,
+                "certified",
+                Set.of("demo-0", "demo-1", "demo-2"),
+                "access",
+                new MemberTlsSettings(Map.of(), List.of(), Optional.of(wanted))));
+    var loaded =
+        new NodeStatus.Tls(
+            "required",
+            used.notAfter().toString(),
+            Optional.of(TlsFiles.digest(used.texts(), asksClients)));
     report(new Scene().desired(), settled(Map.of("tls", tls), Map.of("tls", Optional.of(loaded))));
     assertThat(condition("UpToDate")).startsWith(expected);
 
     var earlierRelease = new NodeStatus.Tls(loaded.mode(), loaded.notAfter());
-    report(new Scene().desired(), settled(Map.of("tls", tls), Map.of("tls", Optional.of(earlierRelease))));
+    report(
+        new Scene().desired(),
+        settled(Map.of("tls", tls), Map.of("tls", Optional.of(earlierRelease))));
     assertThat(condition("UpToDate")).startsWith("True");
   }
 
@@ -187,7 +241,12 @@ class WaitReportTest {
     assertThat(condition("Degraded")).contains("demo-1 is gone").doesNotContain("force-new");
     report(scene.claimLost(2), scene);
     assertThat(List.of(condition("Degraded"), condition("Ready")))
-        .allSatisfy(it -> assertThat(it).contains("the volumes of demo-1, demo-2 are gone").endsWith("-n shop demo storage.sys/force-new-cluster=demo-0/" + Scene.CLUSTER));
+        .allSatisfy(
+            it ->
+                assertThat(it)
+                    .contains("the volumes of demo-1, demo-2 are gone")
+                    .endsWith(
+                        "-n shop demo storage.sys/force-new-cluster=demo-0/" + Scene.CLUSTER));
   }
 
   @ParameterizedTest
@@ -197,8 +256,14 @@ class WaitReportTest {
     "2, False, Starting, False WaitingForBackups",
     "2, False, ArchiveFails, False ArchiveFails"
   })
-  void theArchiveMustWorkWithThisSpec(long generation, String holds, String reason, String expected) {
-    cluster.setSpec(Specs.edited(Specs.replicas(3), Map.of("backup", Map.of("archive", true, "destination", Map.of("s3", Map.of("bucket", "b"))))));
+  void theArchiveMustWorkWithThisSpec(
+      long generation, String holds, String reason, String expected) {
+    cluster.setSpec(
+        Specs.edited(
+            Specs.replicas(3),
+            Map.of(
+                "backup",
+                Map.of("archive", true, "destination", Map.of("s3", Map.of("bucket", "b"))))));
     cluster.getMetadata().setGeneration(2L);
     cluster.setStatus(
         RaftClusterStatus.EMPTY.withConditions(

@@ -85,7 +85,10 @@ abstract class Wishes {
   Scene declares(String request, String note) {
     replace =
         new Command(
-            replace.kind(), Optional.of(request), true, Optional.of(note).filter(it -> !it.isEmpty()));
+            replace.kind(),
+            Optional.of(request),
+            true,
+            Optional.of(note).filter(it -> !it.isEmpty()));
     return itself();
   }
 
@@ -100,8 +103,6 @@ abstract class Wishes {
         paused,
         retain,
         restores,
-        new AnnotationRequests(
-            replace, force, Optional.empty(), formerDisks,
-            servingMember));
+        new AnnotationRequests(replace, force, Optional.empty(), formerDisks, servingMember));
   }
 }

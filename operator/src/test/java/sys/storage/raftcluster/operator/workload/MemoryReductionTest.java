@@ -54,7 +54,8 @@ class MemoryReductionTest {
         Optional.of(from)
             .filter(it -> !it.equals("deleted"))
             .map(it -> new DesiredObjects(cluster(it), Optional.empty()))
-            .map(it -> (StatefulSet) it.build(ManagedObject.STATEFUL_SET, 3, DisruptionBudget.NONE));
+            .map(
+                it -> (StatefulSet) it.build(ManagedObject.STATEFUL_SET, 3, DisruptionBudget.NONE));
     return MemoryGuard.reduction(cluster(to), set)
         .filter(it -> it.isRefusedFor(data))
         .map(it -> it.refusal(data));

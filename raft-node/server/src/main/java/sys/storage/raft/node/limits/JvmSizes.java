@@ -36,7 +36,8 @@ record JvmSizes(OptionalLong heap, OptionalLong data, OptionalLong processors) {
   }
 
   MemorySplit memory() {
-    return new MemorySplit(heap.orElse(MemorySplit.DEFAULTS.heap()), data.orElse(MemorySplit.DEFAULTS.data()));
+    return new MemorySplit(
+        heap.orElse(MemorySplit.DEFAULTS.heap()), data.orElse(MemorySplit.DEFAULTS.data()));
   }
 
   boolean setsMemory() {

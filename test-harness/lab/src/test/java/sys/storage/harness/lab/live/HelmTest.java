@@ -200,7 +200,12 @@ class HelmTest {
   private Commands.Said upgrade(String values) {
     test.awaitWrites(30);
     return helm(
-        "upgrade", "charts/raftcluster", "--reuse-values", "--rollback-on-failure", "--set", values);
+        "upgrade",
+        "charts/raftcluster",
+        "--reuse-values",
+        "--rollback-on-failure",
+        "--set",
+        values);
   }
 
   private static Commands.Said helm(String verb, String... arguments) {

@@ -182,7 +182,8 @@ class TlsTest {
       test.awaitThat("the member is back", () -> allShow(first, test));
 
       give(authority.sign("given", Instant.now()), laboratory);
-      test.awaitThat("good files are taken", CHANGE, () -> test.reports("Encrypted", "TlsRequired"));
+      test.awaitThat(
+          "good files are taken", CHANGE, () -> test.reports("Encrypted", "TlsRequired"));
       test.awaitThat("members show them", CHANGE, () -> isReplaced(first, test));
     }
     assertHardlyNoticed("bad certificates", test, begin);

@@ -173,7 +173,11 @@ class ClusterChartTest {
   }
 
   private static List<String> specFields(JsonNode schema) {
-    return schema.at("/properties/spec/properties").propertyStream().map(Map.Entry::getKey).toList();
+    return schema
+        .at("/properties/spec/properties")
+        .propertyStream()
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   private static JsonNode read(String file) throws IOException {

@@ -70,7 +70,8 @@ final class NodeFailureApiTest {
               assertThat(degraded.getMessage())
                   .contains("pod demo-0", "CrashLoopBackOff")
                   .contains(words)
-                  .contains("kubectl logs -n " + cluster.namespace() + " demo-0 -c raft-node --previous");
+                  .contains(
+                      "kubectl logs -n " + cluster.namespace() + " demo-0 -c raft-node --previous");
               assertThat(cluster.eventReasons()).contains("NodeFails");
               assertThat(cluster.condition("Ready").getStatus()).isEqualTo("False");
             });

@@ -16,7 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import sys.storage.harness.lab.cluster.Cluster;
-import sys.storage.raftcluster.api.RaftCluster;
 
 /** What the API server accepts as a RaftCluster, and the sentences with which it refuses others. */
 final class ResourceApiTest {
