@@ -19,6 +19,8 @@ import sys.storage.raft.client.Login;
  * @param key the private key of that certificate, as PEM
  * @param promotion absent means {@link PromotionMode#AUTOMATIC}. A release before feature level 10
  *     refuses this field
+ * @param kind absent means {@link PrimaryKind#RAFTCLUSTER}. A release before feature level 12
+ *     refuses this field
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record PrimaryAccess(
@@ -28,7 +30,8 @@ public record PrimaryAccess(
     Optional<String> authority,
     Optional<String> certificate,
     Optional<String> key,
-    Optional<PromotionMode> promotion) {
+    Optional<PromotionMode> promotion,
+    Optional<PrimaryKind> kind) {
   /** The maximum number of endpoints. */
   public static final int MAX_ENDPOINTS = 9;
 
@@ -53,6 +56,18 @@ public record PrimaryAccess(
     }
   }
 
+  /** Creates the settings for a primary that is another cluster of this store. */
+  public PrimaryAccess(
+      String version,
+      List<String> endpoints,
+      Optional<Login> login,
+      Optional<String> authority,
+      Optional<String> certificate,
+      Optional<String> key,
+      Optional<PromotionMode> promotion) {
+    this(version, endpoints, login, authority, certificate, key, promotion, Optional.empty());
+  }
+
   /** Creates the settings for the default promotion mode. */
   public PrimaryAccess(
       String version,
@@ -68,6 +83,18 @@ public record PrimaryAccess(
   public static PrimaryAccess of(String version, List<String> endpoints) {
     return new PrimaryAccess(
         version, endpoints, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
+  /** Returns these settings for a primary that is an etcd cluster. */
+  public PrimaryAccess toEtcd() {
+    Optional<PrimaryKind> etcd = Optional.of(PrimaryKind.ETCD);
+    return new PrimaryAccess(
+        version, endpoints, login, authority, certificate, key, promotion, etcd);
+  }
+
+  /** Returns whether the primary is an etcd cluster. */
+  public boolean leadsToEtcd() {
+    return kind.equals(Optional.of(PrimaryKind.ETCD));
   }
 
   private static void check(String endpoint) {
