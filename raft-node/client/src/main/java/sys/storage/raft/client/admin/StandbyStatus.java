@@ -51,11 +51,16 @@ public record StandbyStatus(
    * @param delayMillis the standby has every write that the primary acknowledged this long ago;
    *     absent before the first copy
    * @param delayRevisions how far the standby is behind the primary's last known revision
+   * @param etcd present if the primary is an etcd
    */
   @JsonInclude(JsonInclude.Include.NON_ABSENT)
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Copying(
-      String state, String message, Optional<Long> delayMillis, long delayRevisions) {
+      String state,
+      String message,
+      Optional<Long> delayMillis,
+      long delayRevisions,
+      Optional<EtcdSwitch> etcd) {
     /** The standby copies the primary's log. */
     public static final String FOLLOWING = "following";
 
@@ -65,8 +70,42 @@ public record StandbyStatus(
     /** The standby cannot copy at the moment, and keeps trying. */
     public static final String DISCONNECTED = "disconnected";
 
-    /** The cluster at the endpoints cannot be the primary of this one. */
+    /**
+     * The cluster at the endpoints cannot be the primary of this one, or a switch from etcd cannot
+     * go on. A person must act, as the message says.
+     */
     public static final String REFUSED = "refused";
+
+    /** Creates the progress of a standby whose primary is a RaftCluster. */
+    public Copying(String state, String message, Optional<Long> delayMillis, long delayRevisions) {
+      this(state, message, delayMillis, delayRevisions, Optional.empty());
+    }
+  }
+
+  /**
+   * How far the switch from an etcd has come.
+   *
+   * @param step {@link #NONE}, {@link #COMPARING}, {@link #STOPPING_WRITES}, {@link
+   *     #AWAITING_SHUTDOWN} or {@link #UNDOING}
+   * @param writesStopped whether etcd had an alarm of this cluster when the leader last asked, or
+   *     the leader has tried to raise one since
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record EtcdSwitch(String step, boolean writesStopped) {
+    /** No switch is in progress, and no earlier one has left an alarm in etcd. */
+    public static final String NONE = "none";
+
+    /** The cluster catches up and compares the two stores, while etcd accepts writes. */
+    public static final String COMPARING = "comparing";
+
+    /** The cluster stops etcd's writes, and takes the last revisions. etcd must keep running. */
+    public static final String STOPPING_WRITES = "stopping-writes";
+
+    /** The cluster has all of etcd's data, and takes over as soon as etcd is shut down. */
+    public static final String AWAITING_SHUTDOWN = "awaiting-shutdown";
+
+    /** A switch was undone, and the leader has not yet seen etcd without this cluster's alarm. */
+    public static final String UNDOING = "undoing";
   }
 
   /**
