@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
@@ -565,6 +566,11 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
   @Override
   public SortedMap<Long, Long> leases() {
     return read(() -> keyspace.leases().granted());
+  }
+
+  @Override
+  public LongStream leaseIds() {
+    return summary.leases().ids();
   }
 
   @Override

@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.LongStream;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.offheap.KeyIndex;
 import sys.storage.raft.node.state.offheap.KeyTree;
@@ -68,6 +69,11 @@ public final class Leases implements AutoCloseable {
   /** Returns a copy of the granted TTLs in seconds, by lease id. */
   public SortedMap<Long, Long> granted() {
     return new TreeMap<>(granted);
+  }
+
+  /** Returns the ids without copying them. The stream may be used during a write. */
+  public LongStream ids() {
+    return granted.keySet().stream().mapToLong(Long::longValue);
   }
 
   public LeaseJournal.Changes changesSince(LeaseJournal.Position position) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.stream.LongStream;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdFailure;
@@ -22,6 +23,9 @@ public interface ReadableLeases extends ReadableRights {
 
   /** Returns the granted TTL of each lease in seconds, by lease id. */
   SortedMap<Long, Long> leases();
+
+  /** Returns the ids of the leases, with or without those that change meanwhile. Never blocks. */
+  LongStream leaseIds();
 
   /** Returns the leases that were granted or revoked after a position. */
   LeaseJournal.Changes leaseChanges(LeaseJournal.Position since);
