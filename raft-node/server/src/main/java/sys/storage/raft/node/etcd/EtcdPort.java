@@ -125,7 +125,8 @@ public final class EtcdPort implements Drainable, AutoCloseable {
                         new AuthorizationInterceptor(state, authenticator),
                         authenticator,
                         new CallHeadersInterceptor(),
-                        leaderRequirement)) // The last interceptor runs first.
+                        leaderRequirement,
+                        new EtcdOnlyCalls(state))) // The last interceptor runs first.
             .toList();
     var callMetrics = new CallMetrics(metrics.registry(), services);
     metrics.beforeScrape(callMetrics::registerAll);

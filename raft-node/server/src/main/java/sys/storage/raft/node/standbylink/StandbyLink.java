@@ -1,5 +1,6 @@
 package sys.storage.raft.node.standbylink;
 
+import sys.storage.raft.node.etcdlink.GrpcEtcdClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -46,6 +47,7 @@ public final class StandbyLink implements AutoCloseable {
   private final Thread thread;
   private volatile Optional<StandbyReplicator> copier = Optional.empty();
   private volatile Optional<HttpPrimaryClient> primary = Optional.empty();
+  private volatile Optional<GrpcEtcdClient> etcd = Optional.empty();
   private String logged = "";
 
   public StandbyLink(MemberClusterAccess cluster, StandbyFiles files) {
@@ -67,6 +69,11 @@ public final class StandbyLink implements AutoCloseable {
 
   public MemberClusterAccess cluster() {
     return cluster;
+  }
+
+  /** The primary's endpoints and credentials, if this member has them. */
+  public Optional<PrimaryAccess> access() {
+    return access.get();
   }
 
   public StandbyStatus status() {
@@ -121,6 +128,10 @@ public final class StandbyLink implements AutoCloseable {
    */
   public void reconsider() {
     primary.ifPresent(HttpPrimaryClient::abort);
+    Optional<GrpcEtcdClient> open = etcd;
+    if (open.isPresent()) {
+      open.get().abort();
+    }
     wake.release();
   }
 
@@ -180,8 +191,8 @@ public final class StandbyLink implements AutoCloseable {
   }
 
   private Optional<PrimaryClient> connect() throws IOException {
-    Optional<PrimaryAccess> wanted = access.get();
-    if (!wanted.equals(primary.map(HttpPrimaryClient::access))) {
+    Optional<PrimaryAccess> wanted = access.get().filter(it -> !it.leadsToEtcd());
+    if (etcd.isPresent() || !wanted.equals(primary.map(HttpPrimaryClient::access))) {
       disconnect();
       primary =
           wanted.isPresent()
@@ -191,12 +202,25 @@ public final class StandbyLink implements AutoCloseable {
     return primary.map(PrimaryClient.class::cast);
   }
 
+  private GrpcEtcdClient connectToEtcd(PrimaryAccess wanted) throws IOException {
+    if (etcd.isEmpty() || !etcd.get().access().equals(wanted)) {
+      disconnect();
+      etcd = Optional.of(new GrpcEtcdClient(wanted));
+    }
+    return etcd.orElseThrow();
+  }
+
   private void stopCopying() {
     copier.ifPresent(StandbyReplicator::close);
     copier = Optional.empty();
   }
 
   private void disconnect() {
+    // A method reference would load the client's classes in every member.
+    if (etcd.isPresent()) {
+      etcd.get().close();
+      etcd = Optional.empty();
+    }
     Optional<HttpPrimaryClient> open = primary;
     primary = Optional.empty();
     try {
