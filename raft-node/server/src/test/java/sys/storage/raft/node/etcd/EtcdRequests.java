@@ -15,21 +15,29 @@ import sys.storage.raft.etcd.api.RequestOp;
 import sys.storage.raft.etcd.api.TxnRequest;
 
 /** Random requests of the etcd API for a few keys, leases and revisions, many of them wrong. */
-final class EtcdRequests {
+public final class EtcdRequests {
 
   private static final String[] KEYS = {"a", "ab", "abc", "b", "c", "d", "\0", "\u007f"};
-  private static final ByteString TO_THE_END = ByteString.copyFrom(new byte[1]);
 
   private final Random random;
+  private final String prefix;
+  private final ByteString toTheEnd;
 
   /** The newest revision that is known. */
   private long revision = 1;
 
   EtcdRequests(Random random) {
-    this.random = random;
+    this(random, "");
   }
 
-  void seen(long newest) {
+  /** Creates requests that touch only the keys below a prefix. */
+  public EtcdRequests(Random random, String prefix) {
+    this.random = random;
+    this.prefix = prefix;
+    this.toTheEnd = ByteString.copyFromUtf8(prefix.isEmpty() ? "\0" : prefix + (char) 0xff);
+  }
+
+  public void seen(long newest) {
     revision = Math.max(revision, newest);
   }
 
@@ -40,12 +48,12 @@ final class EtcdRequests {
   private ByteString key() {
     return oneIn(60)
         ? ByteString.EMPTY
-        : ByteString.copyFromUtf8(KEYS[random.nextInt(KEYS.length)]);
+        : ByteString.copyFromUtf8(prefix + KEYS[random.nextInt(KEYS.length)]);
   }
 
   private ByteString end() {
     return switch (random.nextInt(4)) {
-      case 0 -> TO_THE_END;
+      case 0 -> toTheEnd;
       case 1 -> key();
       default -> ByteString.EMPTY;
     };
@@ -63,7 +71,7 @@ final class EtcdRequests {
     return oneIn(12) ? -1 : revisionNearby();
   }
 
-  MessageLite next() {
+  public MessageLite next() {
     return switch (random.nextInt(20)) {
       case 0, 1, 2, 3, 4, 5 -> put();
       case 6, 7 -> deletion();
@@ -111,7 +119,7 @@ final class EtcdRequests {
   /** A real etcd ends when a transaction deletes to the end of all keys and keeps one's value. */
   private DeleteRangeRequest deletionWithEnd() {
     DeleteRangeRequest deletion = deletion();
-    return deletion.getRangeEnd().equals(TO_THE_END)
+    return deletion.getRangeEnd().equals(toTheEnd)
         ? deletion.toBuilder().clearRangeEnd().build()
         : deletion;
   }

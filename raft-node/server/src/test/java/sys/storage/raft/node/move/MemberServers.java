@@ -1,0 +1,169 @@
+package sys.storage.raft.node.move;
+
+import static sys.storage.harness.patience.Eventually.await;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.FileAppender;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
+import sys.storage.harness.patience.FreePorts;
+import sys.storage.harness.patience.Patience;
+import sys.storage.raft.client.Answer;
+import sys.storage.raft.client.admin.AdminClient;
+import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raft.node.member.FatalErrorHandler;
+import sys.storage.raft.node.member.MemberOptions;
+import sys.storage.raft.node.process.HostTemplatePeerAddresses;
+import sys.storage.raft.node.process.NodeProcess;
+import sys.storage.raft.node.settings.NodeSettings;
+import sys.storage.raft.node.settings.PeerHosts;
+import sys.storage.raft.node.telemetry.LogSetup;
+
+/**
+ * Three members. One that runs in this JVM is "killed" by closing it without a drain or a handover.
+ * Unlike {@code kill -9}, that lets a write to its disk finish.
+ */
+final class MemberServers extends Servers {
+  private final int clientPort = FreePorts.next();
+  private final int peerPort = FreePorts.next();
+  private final int adminPort = FreePorts.next();
+  private final long electionMillis =
+      Math.min(2_000, Patience.stretched(Duration.ofMillis(400)).toMillis());
+  private final HttpClient http;
+
+  MemberServers(Site site, int port) throws IOException {
+    super(site, "member", port);
+    http = site.newHttpClient();
+    logTo(site.log("members"));
+  }
+
+  /** Starts a command of {@code raft-node} that calls the admin ports. */
+  RunningCommand command(List<String> flags, String... words) {
+    return new RunningCommand(
+        site.journal,
+        List.of(words),
+        Stream.of(flags, adminFlags(), site.hosts).flatMap(List::stream).toList());
+  }
+
+  RunningCommand command(String... words) {
+    return command(List.of(), words);
+  }
+
+  List<NodeStatus> statuses() {
+    var statuses = new ArrayList<NodeStatus>();
+    for (String host : site.hosts) {
+      var admin =
+          new AdminClient(http, URI.create(site.url(host, adminPort)), Duration.ofSeconds(10));
+      if (admin.status(false) instanceof Answer.Ok<NodeStatus>(var status)) {
+        statuses.add(status);
+      }
+    }
+    return statuses;
+  }
+
+  NodeStatus leader() {
+    return await("a leader of the members")
+        .until(
+            () ->
+                statuses().stream()
+                    .filter(it -> it.leader().equals(Optional.of(it.member())))
+                    .max(Comparator.comparingLong(NodeStatus::term)),
+            Optional::isPresent)
+        .orElseThrow();
+  }
+
+  StandbyStatus standby() {
+    return leader().standby().orElse(StandbyStatus.ORDINARY);
+  }
+
+  @Override
+  Closeable start(String host) throws IOException {
+    var flags = new ArrayList<>(adminFlags());
+    flags.add("--name=" + host);
+    flags.add("--bind-address=" + host);
+    flags.add("--data-dir=" + dataDirectory(host));
+    flags.add("--client-port=" + clientPort);
+    flags.add("--peer-port=" + peerPort);
+    flags.add("--etcd-port=" + port);
+    flags.add("--election-timeout-millis=" + electionMillis);
+    // Restarts must also begin at a snapshot that was taken while following.
+    flags.add("--snapshot-interval=4s");
+    if (site.plan.processes()) {
+      return spawn(host, Site.PROJECT.resolve("bin/raft-node"), flags);
+    }
+    var settings = CommandLine.populateCommand(new NodeSettings(), flags.toArray(String[]::new));
+    NodeProcess member =
+        NodeProcess.start(
+            settings,
+            MemberOptions.of(electionMillis, settings.snapshotInterval, settings.historyRevisions),
+            new HostTemplatePeerAddresses(
+                PeerHosts.parse(settings.peerHost), clientPort, peerPort, adminPort, port),
+            new FailRun(site.journal));
+    return member::close;
+  }
+
+  private List<String> adminFlags() {
+    return site.plan.secure()
+        ? List.of("--admin-port=" + adminPort, "--tls-dir=" + site.tls)
+        : List.of("--admin-port=" + adminPort);
+  }
+
+  private static void logTo(Path file) {
+    LogSetup.configure("info", "text");
+    var root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+    var encoder = new PatternLayoutEncoder();
+    encoder.setContext(root.getLoggerContext());
+    encoder.setPattern("%d{HH:mm:ss.SSS} %-5level %logger{0} %msg%n");
+    encoder.start();
+    var appender = new FileAppender<ILoggingEvent>();
+    appender.setContext(root.getLoggerContext());
+    appender.setFile(file.toString());
+    appender.setEncoder(encoder);
+    appender.start();
+    root.detachAndStopAllAppenders();
+    root.addAppender(appender);
+  }
+
+  @Override
+  public void close() throws IOException {
+    http.shutdownNow();
+    super.close();
+    LogSetup.configure("warn", "text");
+  }
+
+  private record FailRun(Journal journal) implements FatalErrorHandler {
+    @Override
+    public void storageFailed(Throwable cause) {
+      journal.fail(cause);
+    }
+
+    @Override
+    public void restartAs(String role) {
+      journal.fail(new AssertionError("a member wants to restart as " + role));
+    }
+
+    @Override
+    public void threadDied(Thread thread, Throwable cause) {
+      journal.fail(cause);
+    }
+
+    @Override
+    public void invariantViolated(Throwable cause) {
+      journal.fail(cause);
+    }
+  }
+}
