@@ -23,6 +23,7 @@ import picocli.CommandLine.Spec;
 import sys.storage.raft.client.tls.UnusableFileException;
 import sys.storage.raft.core.InvariantViolation;
 import sys.storage.raft.node.backup.BackupCommands;
+import sys.storage.raft.node.command.ExportCommand;
 import sys.storage.raft.node.command.RecoverCommand;
 import sys.storage.raft.node.command.RestoreCommand;
 import sys.storage.raft.node.command.VotersCommand;
@@ -60,7 +61,12 @@ import sys.storage.raft.node.telemetry.LogSetup;
       "RAFT_HEAP (256m) and RAFT_DIRECT_MEMORY (1g, for keys and values) set the memory.",
       "In a cgroup with a memory limit, the defaults follow that limit."
     },
-    subcommands = {RestoreCommand.class, VotersCommand.class, RecoverCommand.class},
+    subcommands = {
+      RestoreCommand.class,
+      ExportCommand.class,
+      VotersCommand.class,
+      RecoverCommand.class
+    },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:clean shutdown after SIGTERM or SIGINT",

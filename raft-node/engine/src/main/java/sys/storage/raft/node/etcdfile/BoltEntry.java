@@ -11,7 +11,7 @@ import java.io.IOException;
 record BoltEntry(
     long at, boolean isBucket, long keyAt, int keyBytes, long valueAt, long valueBytes) {
 
-  private static final int BUCKET = 1;
+  static final int BUCKET = 1;
 
   /**
    * A longer bbolt key is treated as damage. The bbolt keys that etcd generates are short; only

@@ -21,7 +21,7 @@ final class BoltFile implements Closeable {
   /** A generous bound: with a fan-out of about 100, etcd's trees have at most five levels. */
   private static final int MAX_DEPTH = 32;
 
-  private static final int BUCKET_BYTES = 16;
+  static final int BUCKET_BYTES = 16;
 
   private final BoundsCheckedFile file;
   private final BoltMeta meta;
@@ -161,6 +161,11 @@ final class BoltFile implements Closeable {
   /** See {@link BoundsCheckedFile#damaged}. */
   IOException damaged(long at, String finding) {
     return file.damaged(at, finding);
+  }
+
+  /** Returns the size of all pages. The file may be longer. */
+  long bytes() {
+    return meta.pages() * meta.pageBytes();
   }
 
   long pages() {

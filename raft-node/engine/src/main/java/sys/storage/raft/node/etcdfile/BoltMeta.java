@@ -93,15 +93,28 @@ record BoltMeta(long pageBytes, long root, long pages, long transaction) {
     return found;
   }
 
+  /** Appends the fields to the header of a page. */
+  void writeTo(ByteBuffer page, long freelist) {
+    page.putInt(MAGIC).putInt(VERSION).putInt((int) pageBytes).putInt(0);
+    page.putLong(root).putLong(0).putLong(freelist).putLong(pages).putLong(transaction);
+    byte[] fields = new byte[CHECKED_BYTES];
+    page.get(BoltPage.HEADER_BYTES, fields).putLong(checksum(fields));
+  }
+
+  private static long checksum(byte[] fields) {
+    long sum = FNV_START;
+    for (byte one : fields) {
+      sum = (sum ^ Byte.toUnsignedLong(one)) * FNV_PRIME;
+    }
+    return sum;
+  }
+
   private static Optional<BoltMeta> at(BoundsCheckedFile file, long page) throws IOException {
     long at = page + BoltPage.HEADER_BYTES;
     if (at + CHECKED_BYTES + Long.BYTES > file.size()) {
       return Optional.empty();
     }
-    long sum = FNV_START;
-    for (byte one : file.bytes(at, CHECKED_BYTES)) {
-      sum = (sum ^ Byte.toUnsignedLong(one)) * FNV_PRIME;
-    }
+    long sum = checksum(file.bytes(at, CHECKED_BYTES));
     long pageBytes = file.unsigned32(at + 8);
     if ((int) file.unsigned32(at) != MAGIC
         || file.unsigned32(at + 4) != VERSION

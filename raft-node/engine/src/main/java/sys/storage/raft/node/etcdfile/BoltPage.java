@@ -18,10 +18,10 @@ record BoltPage(BoundsCheckedFile file, long at, long end, boolean isBranch, int
   private static final int FLAGS_AT = 8;
   private static final int COUNT_AT = 10;
   private static final int OVERFLOW_AT = 12;
-  private static final int ELEMENT_BYTES = 16;
+  static final int ELEMENT_BYTES = 16;
 
-  private static final int BRANCH = 1;
-  private static final int LEAF = 2;
+  static final int BRANCH = 1;
+  static final int LEAF = 2;
 
   /** Reads the page with the given number. */
   static BoltPage of(BoundsCheckedFile file, BoltMeta meta, long number) throws IOException {

@@ -1,6 +1,6 @@
 /**
- * Reads etcd's data files: a saved snapshot, or {@code member/snap/db}. The code assumes that any
- * part of a file may be damaged.
+ * Reads and writes etcd's data files: a saved snapshot, or {@code member/snap/db}. The readers
+ * assume that any part of a file may be damaged.
  */
 @NullMarked
 package sys.storage.raft.node.etcdfile;

@@ -1,7 +1,5 @@
 package sys.storage.raft.node.command;
 
-import com.google.common.io.ByteSource;
-import com.google.common.io.MoreFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -12,7 +10,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import sys.storage.raft.client.Json;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.directory.DataDirectory;
@@ -77,7 +74,7 @@ public final class RestoreCommand implements Callable<Integer> {
       requireFile();
       requireBlank();
       var progress = new ProgressPrinter(errors, System::nanoTime);
-      String held = isOfEtcd() ? moveFromEtcd(progress) : restoreOwn(progress);
+      String held = new SourceFile(file).isOfEtcd() ? moveFromEtcd(progress) : restoreOwn(progress);
       spec.commandLine()
           .getOut()
           .printf(
@@ -119,41 +116,14 @@ public final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  /** Tests for this store's own format first, because a stored value may look like a bbolt page. */
-  private boolean isOfEtcd() throws IOException {
-    return !EtcdctlSnapshotFormat.isOne(file) && EtcdFile.isOne(file);
-  }
-
   private String restoreOwn(ProgressListener progress) throws IOException {
     long bytes = EtcdctlSnapshotFormat.check(file, progress);
-    if (isMarkedUnconfirmed() || isUnconfirmedByManifest()) {
-      spec.commandLine()
-          .getErr()
-          .printf(
-              "warning: %s. Check the newest writes before clients use the new cluster%n",
-              EtcdctlSnapshotFormat.unconfirmedWarning(file.toString()));
-    }
+    new SourceFile(file).warnIfUnconfirmed(spec.commandLine().getErr());
     try (DataDirectory directory = DataDirectory.open(dataDir, name)) {
       SnapshotMetadata restored = new SnapshotRestoration(directory).restore(file, bytes, progress);
       new FormerPeersFile(directory)
           .write(restored.configuration().voters().stream().map(MemberId::name).toList());
       return "the state at log index " + restored.index();
-    }
-  }
-
-  private boolean isMarkedUnconfirmed() throws IOException {
-    ByteSource bytes = MoreFiles.asByteSource(file);
-    return EtcdctlSnapshotFormat.isUnconfirmed(
-        bytes.size(), (at, length) -> bytes.slice(at, length).read());
-  }
-
-  /** Release 0.2.0 marks a backup only in the manifest beside the file. */
-  private boolean isUnconfirmedByManifest() {
-    Path manifest = file.resolveSibling(MoreFiles.getNameWithoutExtension(file) + ".json");
-    try {
-      return Json.MAPPER.readTree(manifest.toFile()).path("unconfirmed").asBoolean();
-    } catch (IOException _) {
-      return false; // A restore needs no manifest.
     }
   }
 

@@ -245,6 +245,11 @@ public final class SnapshotBody {
    * @throws IOException if the body cannot be read, or has an unsupported version
    */
   public static Head readHead(DataInputStream in, HistoryLimits options) throws IOException {
+    return readHead(in, options, /* withSessions= */ true);
+  }
+
+  private static Head readHead(DataInputStream in, HistoryLimits options, boolean withSessions)
+      throws IOException {
     int version = in.readInt();
     if (version < WITHOUT_LEASES || version > WITH_RETENTION) {
       throw new IOException(
@@ -254,7 +259,12 @@ public final class SnapshotBody {
     long revision = in.readLong();
     ClusterSecret secret = version >= WITH_SECRET ? ClusterSecret.readFrom(in) : ClusterSecret.NONE;
     long oldestRevision = in.readLong();
-    byte[] sessions = readBytes(in, MAX_SESSION_BYTES);
+    byte[] sessions = new byte[0];
+    if (withSessions) {
+      sessions = readBytes(in, MAX_SESSION_BYTES);
+    } else {
+      in.skipNBytes(in.readInt());
+    }
     long firstChanged = version >= WITH_RULES ? in.readLong() : oldestRevision + 1;
     boolean agreed = version >= WITH_RULES;
     long oldestForAll = agreed ? in.readLong() : oldestRevision;
@@ -295,6 +305,54 @@ public final class SnapshotBody {
       parts.close();
       throw failure;
     }
+  }
+
+  /** Reads the head, but skips the session table, which can be large. */
+  public static Head readHeadWithoutSessions(DataInputStream in) throws IOException {
+    return readHead(in, HistoryLimits.DEFAULTS, /* withSessions= */ false);
+  }
+
+  /** Receives the parts of a body, in their order. */
+  public interface Visitor {
+    void accounts(Accounts accounts);
+
+    void lease(long id, long seconds) throws IOException;
+
+    void change(HistoryRecord change) throws IOException;
+
+    void key(KeyValue keyValue) throws IOException;
+  }
+
+  /** Reads the same parts as {@link #readKeyspace}, but keeps none of them in memory. */
+  public static void scan(Head head, DataInputStream in, Visitor visitor) throws IOException {
+    for (int kind = in.readUnsignedByte(); kind != END; kind = in.readUnsignedByte()) {
+      switch (kind) {
+        case ACCOUNTS -> visitor.accounts(Accounts.decode(in));
+        case LEASE -> visitor.lease(in.readLong(), in.readLong());
+        case CHANGE -> visitor.change(readChange(head.version, in));
+        case KEY ->
+            visitor.key(readVersion(head.version, Key.of(readBytes(in, Key.MAX_BYTES)), in));
+        default -> throw new IOException("the snapshot has a part of unknown kind " + kind);
+      }
+    }
+  }
+
+  private static HistoryRecord readChange(int version, DataInputStream in) throws IOException {
+    long at = in.readLong();
+    boolean deletion = in.readBoolean();
+    Key key = Key.of(readBytes(in, Key.MAX_BYTES));
+    Optional<KeyValue> before =
+        in.readBoolean() ? Optional.of(readVersion(version, key, in)) : Optional.empty();
+    return new HistoryRecord(at, HistoryRecord.NONE, HistoryRecord.NONE, deletion, key, before);
+  }
+
+  private static KeyValue readVersion(int version, Key key, DataInputStream in) throws IOException {
+    long createRevision = in.readLong();
+    long modRevision = in.readLong();
+    long writes = in.readLong();
+    long lease = version >= WITH_LEASES ? in.readLong() : Leases.NONE;
+    Value value = Value.of(readBytes(in, Value.MAX_BYTES));
+    return new KeyValue(key, value, createRevision, modRevision, writes, lease);
   }
 
   private static byte[] readBytes(DataInputStream in, int limit) throws IOException {
@@ -343,7 +401,7 @@ public final class SnapshotBody {
         history.pass(revision);
       }
       for (; kind == CHANGE; kind = in.readUnsignedByte()) {
-        readChange(in);
+        add(readChange(version, in));
       }
       var linker = new HistoryLinker(history);
       for (; kind == KEY; kind = in.readUnsignedByte()) {
@@ -365,15 +423,15 @@ public final class SnapshotBody {
      * much sooner than the body of a long-running loop.
      */
     private void readKey(DataInputStream in, HistoryLinker linker) throws IOException {
-      KeyValue keyValue = readVersion(Key.of(readBytes(in, Key.MAX_BYTES)), in);
+      KeyValue keyValue = readVersion(version, Key.of(readBytes(in, Key.MAX_BYTES)), in);
       loader.add(keyValue, linker.take(keyValue));
       hash.add(keyValue);
       leases.attach(keyValue.lease(), keyValue.key());
       size++;
     }
 
-    private void readChange(DataInputStream in) throws IOException {
-      long at = in.readLong();
+    private void add(HistoryRecord change) {
+      long at = change.revision();
       if (history.end() == 0 && at > firstChanged) {
         // The first revision has no changes, because a new cluster skipped to it. See
         // ReplicatedSettings.
@@ -384,22 +442,7 @@ public final class SnapshotBody {
           && history.bytesFrom(firstChanged) > historyRoom) {
         history.forgetOldest();
       }
-      boolean deletion = in.readBoolean();
-      Key key = Key.of(readBytes(in, Key.MAX_BYTES));
-      Optional<KeyValue> before =
-          in.readBoolean() ? Optional.of(readVersion(key, in)) : Optional.empty();
-      var unused =
-          history.append(
-              new HistoryRecord(at, HistoryRecord.NONE, HistoryRecord.NONE, deletion, key, before));
-    }
-
-    private KeyValue readVersion(Key key, DataInputStream in) throws IOException {
-      long createRevision = in.readLong();
-      long modRevision = in.readLong();
-      long writes = in.readLong();
-      long lease = version >= WITH_LEASES ? in.readLong() : Leases.NONE;
-      Value value = Value.of(readBytes(in, Value.MAX_BYTES));
-      return new KeyValue(key, value, createRevision, modRevision, writes, lease);
+      var unused = history.append(change);
     }
 
     @Override

@@ -1,0 +1,43 @@
+package sys.storage.raft.node.command;
+
+import com.google.common.io.ByteSource;
+import com.google.common.io.MoreFiles;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import sys.storage.raft.client.Json;
+import sys.storage.raft.node.etcdfile.EtcdFile;
+import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
+
+/** The backup or snapshot that a user gives to {@code restore} or {@code export}. */
+record SourceFile(Path file) {
+
+  /** Tests for this store's own format first, because a stored value may look like a bbolt page. */
+  boolean isOfEtcd() throws IOException {
+    return !EtcdctlSnapshotFormat.isOne(file) && EtcdFile.isOne(file);
+  }
+
+  void warnIfUnconfirmed(PrintWriter errors) throws IOException {
+    if (isMarkedUnconfirmed() || isUnconfirmedByManifest()) {
+      errors.printf(
+          "warning: %s. Check the newest writes before clients use the new cluster%n",
+          EtcdctlSnapshotFormat.unconfirmedWarning(file.toString()));
+    }
+  }
+
+  private boolean isMarkedUnconfirmed() throws IOException {
+    ByteSource bytes = MoreFiles.asByteSource(file);
+    return EtcdctlSnapshotFormat.isUnconfirmed(
+        bytes.size(), (at, length) -> bytes.slice(at, length).read());
+  }
+
+  /** Release 0.2.0 marks a backup only in the manifest beside the file. */
+  private boolean isUnconfirmedByManifest() {
+    Path manifest = file.resolveSibling(MoreFiles.getNameWithoutExtension(file) + ".json");
+    try {
+      return Json.MAPPER.readTree(manifest.toFile()).path("unconfirmed").asBoolean();
+    } catch (IOException _) {
+      return false; // A restore needs no manifest.
+    }
+  }
+}
