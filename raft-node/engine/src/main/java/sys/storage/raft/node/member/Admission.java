@@ -22,6 +22,11 @@ public interface Admission {
     return Optional.empty();
   }
 
+  /** Whether the cluster is about to replace an etcd, so that a refused call had better wait. */
+  default boolean switchesFromEtcd() {
+    return false;
+  }
+
   /**
    * Applies {@link #writeRefusal} to an encoded command. The internal commands of standby
    * replication are never refused.

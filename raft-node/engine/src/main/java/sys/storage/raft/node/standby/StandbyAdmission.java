@@ -1,5 +1,7 @@
 package sys.storage.raft.node.standby;
 
+import sys.storage.raft.client.admin.PrimaryAccess;
+import sys.storage.raft.node.state.lineage.ClusterRole;
 import java.util.Optional;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
@@ -90,6 +92,18 @@ public final class StandbyAdmission implements Admission {
               "a standby has taken over from this cluster: use the new primary, whose cluster ID is "
                   + lineage.successor().map(Object::toString).orElse("unknown"));
     };
+  }
+
+  /** Whether the cluster is a standby of an etcd, and has not taken over yet. */
+  public boolean followsEtcd() {
+    Lineage lineage = state.lineage();
+    return (lineage.role().copies() || isNewStandby(lineage))
+        && access.get().filter(PrimaryAccess::leadsToEtcd).isPresent();
+  }
+
+  @Override
+  public boolean switchesFromEtcd() {
+    return state.lineage().role() == ClusterRole.PROMOTING && followsEtcd();
   }
 
   /**

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.standby;
 
+import java.nio.charset.StandardCharsets;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
@@ -45,6 +46,7 @@ public final class StandbyFiles implements StandbyStorage {
   private static final Logger log = LoggerFactory.getLogger(StandbyFiles.class);
 
   private static final String ACCESS = "primary-access.json";
+  private static final String SHARED_PORT = "port-of-etcd";
 
   private final Path directory;
 
@@ -84,6 +86,21 @@ public final class StandbyFiles implements StandbyStorage {
     } else {
       Files.deleteIfExists(file);
       syncDirectory();
+    }
+  }
+
+  /** The address at which this member has found the followed etcd listening, if any. */
+  Optional<String> readSharedPort() throws IOException {
+    Path file = directory.resolve(SHARED_PORT);
+    return Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
+  }
+
+  void writeSharedPort(Optional<String> address) throws IOException {
+    Path file = directory.resolve(SHARED_PORT);
+    if (address.isPresent()) {
+      replace(file, out -> out.write(address.get().getBytes(StandardCharsets.UTF_8)));
+    } else {
+      Files.deleteIfExists(file);
     }
   }
 

@@ -18,6 +18,9 @@ final class Retries<T> {
   /** A busy leader is asked less often, because each attempt sends the whole request again. */
   private static final long WHILE_OVERLOADED_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+  /** All clients wait for a promotion at once, and their attempts must not delay it. */
+  private static final long WHILE_STANDBY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
   private final Scheduler scheduler;
   private final LongSupplier leaderTerm;
   private final Duration leaderWait;
@@ -62,7 +65,12 @@ final class Retries<T> {
     if (why.isEmpty() || scheduler.nanos() - sinceNanos >= limit.toNanos()) {
       return CompletableFuture.failedFuture(failure);
     }
-    long pause = overloaded ? WHILE_OVERLOADED_NANOS : WITHOUT_LEADER_NANOS;
+    long pause =
+        switch (why.get()) {
+          case OVERLOADED -> WHILE_OVERLOADED_NANOS;
+          case STANDBY -> WHILE_STANDBY_NANOS;
+          case NOT_LEADING, FULL, STOPPING -> WITHOUT_LEADER_NANOS;
+        };
     return CompletableFuture.completedFuture(this)
         .thenComposeAsync(Retries::run, task -> scheduler.after(pause, task));
   }

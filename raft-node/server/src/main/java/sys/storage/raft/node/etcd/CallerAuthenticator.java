@@ -21,7 +21,7 @@ import sys.storage.raft.node.tls.CertificateUserNameExtractor;
 /** Identifies the user of a call by its token or, without a token, by the client certificate. */
 final class CallerAuthenticator implements ServerInterceptor {
 
-  private static final Metadata.Key<String> TOKEN = key("token");
+  static final Metadata.Key<String> TOKEN = key("token");
 
   /** HTTP gateways send the token under this name. */
   private static final Metadata.Key<String> AUTHORIZATION = key("authorization");

@@ -36,9 +36,12 @@ public final class EtcdErrors {
    * does not count, because a retry is pointless then.
    */
   public static boolean isUnavailable(Throwable failure) {
-    Status status = of(failure).getStatus();
-    return status.getCode() == Status.Code.UNAVAILABLE
-        && !String.valueOf(status.getDescription()).startsWith(STANDBY);
+    return of(failure).getStatus().getCode() == Status.Code.UNAVAILABLE && !isOfStandby(failure);
+  }
+
+  /** Returns whether a request was not executed because this cluster is not the primary. */
+  static boolean isOfStandby(Throwable failure) {
+    return String.valueOf(of(failure).getStatus().getDescription()).startsWith(STANDBY);
   }
 
   /** Returns whether the cause of a failure is likely to go away by itself. */

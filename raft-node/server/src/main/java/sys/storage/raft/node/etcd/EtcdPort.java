@@ -1,5 +1,6 @@
 package sys.storage.raft.node.etcd;
 
+import sys.storage.raft.node.standby.SharedEtcdPort;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.protobuf.services.HealthStatusManager;
@@ -82,7 +83,8 @@ public final class EtcdPort implements Drainable, AutoCloseable {
       NodeMetrics metrics,
       MemoryAccount account,
       int connectionsPerClient,
-      PortBinding binding)
+      PortBinding binding,
+      SharedEtcdPort shared)
       throws IOException {
 
     NodeView node = store.node();
@@ -100,6 +102,7 @@ public final class EtcdPort implements Drainable, AutoCloseable {
     EtcdMetrics.register(metrics.registry(), node, state);
     var queueKeys = new QueueKeys(keys, leases);
     var queue = new LockQueue(state, queueKeys, self);
+    var etcdTokens = new EtcdIssuedTokens(state);
     var leaderRequirement = new LeaderRequirement(self);
     ClientQuota quota =
         ClientQuota.divided("etcd", account.limits().connectionsPerPort(), connectionsPerClient)
@@ -124,6 +127,7 @@ public final class EtcdPort implements Drainable, AutoCloseable {
                         service,
                         new AuthorizationInterceptor(state, authenticator),
                         authenticator,
+                        etcdTokens,
                         new CallHeadersInterceptor(),
                         leaderRequirement,
                         new EtcdOnlyCalls(state))) // The last interceptor runs first.
@@ -167,7 +171,7 @@ public final class EtcdPort implements Drainable, AutoCloseable {
           address.getPort(),
           server,
           queue,
-          new PortLifecycle(node, server, binding, endStreams, server::failCalls),
+          new PortLifecycle(node, server, binding, shared, endStreams, server::failCalls),
           threads,
           router);
     } catch (IOException e) {

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.etcd;
 
+import sys.storage.raft.node.member.Admission;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -23,6 +24,12 @@ import sys.storage.raft.node.store.Store;
  */
 final class EtcdRequestRouter implements AutoCloseable {
   private static final Duration LEADER_WAIT = Duration.ofSeconds(5);
+
+  /**
+   * How long a call waits for the end of a switch from etcd. etcd's address may lead here a moment
+   * before that, and Go's client does not repeat a refused write.
+   */
+  private static final Duration SWITCH_WAIT = Duration.ofSeconds(10);
 
   private final Store store;
   private final CallRelay relay;
@@ -52,8 +59,9 @@ final class EtcdRequestRouter implements AutoCloseable {
     // A member of an earlier release relays a call to the leader, and repeats the call itself.
     boolean relayed = CallHeadersInterceptor.isForwarded();
     Context call = Context.current();
+    boolean switching = admission().switchesFromEtcd();
     return store.retry(
-        LEADER_WAIT,
+        switching ? SWITCH_WAIT : LEADER_WAIT,
         () -> {
           Context previous = call.attach();
           try {
@@ -64,7 +72,7 @@ final class EtcdRequestRouter implements AutoCloseable {
             call.detach(previous);
           }
         },
-        failure -> relayed ? Optional.empty() : refusal(failure));
+        failure -> relayed ? Optional.empty() : refusal(failure, switching));
   }
 
   private <Q, A> CompletableFuture<A> once(
@@ -88,7 +96,15 @@ final class EtcdRequestRouter implements AutoCloseable {
     };
   }
 
-  private static Optional<RetryableRefusal.Why> refusal(Throwable failure) {
+  private Admission admission() {
+    return store.node().view().map(MemberView::admission).orElse(Admission.OPEN);
+  }
+
+  private Optional<RetryableRefusal.Why> refusal(Throwable failure, boolean switching) {
+    if (switching && EtcdErrors.isOfStandby(failure)) {
+      boolean undone = !admission().switchesFromEtcd() && admission().readRefusal().isPresent();
+      return undone ? Optional.empty() : Optional.of(RetryableRefusal.Why.STANDBY);
+    }
     if (!EtcdErrors.isNotExecuted(failure)) {
       return Optional.empty();
     }

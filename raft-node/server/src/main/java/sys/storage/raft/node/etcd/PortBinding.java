@@ -65,6 +65,15 @@ public final class PortBinding {
     problem = Optional.of(text);
   }
 
+  synchronized void leftToEtcd() {
+    String text =
+        "port " + address.getPort() + " is left to etcd: the member opens it after the switch";
+    if (!problem.equals(Optional.of(text))) {
+      log.info("{}", text);
+    }
+    problem = Optional.of(text);
+  }
+
   /**
    * @param opening whether the port is needed but not open yet. Outside a cluster, an attempt only
    *     checks that the port is free

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.etcd;
 
+import sys.storage.raft.node.standby.SharedEtcdPort;
 import io.grpc.Server;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -16,7 +17,7 @@ import sys.storage.raft.node.member.NodeView;
  * client would report those rejections as errors, whereas it skips an endpoint that does not
  * listen.
  *
- * <p>A port that is taken is tried again until it is free.
+ * <p>A port that is taken is tried again until it is free, unless it is a {@link SharedEtcdPort}.
  */
 final class PortLifecycle implements AutoCloseable {
 
@@ -34,6 +35,7 @@ final class PortLifecycle implements AutoCloseable {
   private final NodeView node;
   private final Server server;
   private final PortBinding binding;
+  private final SharedEtcdPort shared;
   private final Runnable endStreams;
   private final Runnable endCalls;
   private final Thread keeper;
@@ -47,17 +49,18 @@ final class PortLifecycle implements AutoCloseable {
    *     immediately, even if the node is not a member yet
    */
   PortLifecycle(
-      NodeView node, Server server, PortBinding binding, Runnable endStreams, Runnable endCalls)
+      NodeView node, Server server, PortBinding binding, SharedEtcdPort shared, Runnable endStreams, Runnable endCalls)
       throws IOException {
     this.node = node;
     this.server = server;
     this.endStreams = endStreams;
     this.endCalls = endCalls;
     this.binding = binding;
+    this.shared = shared;
     try {
       bind();
     } catch (IOException e) {
-      if (binding.isRequiredAtStart()) {
+      if (binding.isRequiredAtStart() && !shared.belongsToEtcd(true)) {
         throw new IOException(binding.describe(e), e);
       }
       binding.failed(e);
@@ -78,7 +81,8 @@ final class PortLifecycle implements AutoCloseable {
     try {
       while (!listening) {
         boolean failed = binding.hasFailed();
-        Thread.sleep(failed ? TRY_AGAIN_MILLIS : LOOK_MILLIS);
+        // After a switch, etcd's clients are waiting for this port.
+        Thread.sleep(failed && !shared.isShared() ? TRY_AGAIN_MILLIS : LOOK_MILLIS);
         if (failed || isMember()) {
           tryToBind();
         }
@@ -104,9 +108,14 @@ final class PortLifecycle implements AutoCloseable {
 
   /** Opens the port of a member. Outside a cluster, only checks that the port is free. */
   private void bind() throws IOException {
+    if (shared.belongsToEtcd(binding.hasFailed())) {
+      binding.leftToEtcd();
+      return;
+    }
     if (isMember()) {
       server.start();
       listening = true;
+      shared.opened();
     } else {
       try (var free = new ServerSocket()) {
         free.bind(binding.address());

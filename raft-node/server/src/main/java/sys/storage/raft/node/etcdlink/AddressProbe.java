@@ -59,7 +59,8 @@ final class AddressProbe {
     if (failure.says(EtcdOnlyCalls.REFUSAL)) {
       return Outcome.REPLACED;
     }
-    if (failure.isAnswer()) {
+    // etcd never says this to a watch. Our own members do, if waiting calls fill their memory.
+    if (failure.isAnswer() && !failure.says("too many requests")) {
       return Outcome.ANSWERED;
     }
     return failure.isConnectionRefused() ? Outcome.REFUSED : Outcome.TIMED_OUT;

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.process;
 
+import sys.storage.raft.node.standby.SharedEtcdPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -79,7 +80,11 @@ record ClientPorts(ApiPort api, Optional<EtcdPort> etcd, ShutdownDrain drain)
                     engine.metrics,
                     engine.account,
                     settings.connectionsPerClient,
-                    etcdBinding));
+                    etcdBinding,
+                    new SharedEtcdPort(
+                        engine.standbyFiles,
+                        settings.bindAddress + ":" + settings.etcdPort,
+                        engine.standby.admission()::followsEtcd)));
     return new ClientPorts(api, etcd, drain);
   }
 

@@ -13,7 +13,6 @@ import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
-import sys.storage.raft.node.member.Admission;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.UncaughtErrors;
 import sys.storage.raft.node.standby.Fencing;
@@ -57,7 +56,7 @@ public final class StandbyLink implements AutoCloseable {
     this.thread = Thread.ofVirtual().name("standby").unstarted(UncaughtErrors.reporting(this::run));
   }
 
-  public Admission admission() {
+  public StandbyAdmission admission() {
     return admission;
   }
 
