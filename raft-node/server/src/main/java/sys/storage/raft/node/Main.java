@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.security.Security;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Spec;
 import sys.storage.raft.client.tls.UnusableFileException;
 import sys.storage.raft.core.InvariantViolation;
 import sys.storage.raft.node.backup.BackupCommands;
+import sys.storage.raft.node.command.EtcdMoveCommand;
 import sys.storage.raft.node.command.ExportCommand;
 import sys.storage.raft.node.command.RecoverCommand;
 import sys.storage.raft.node.command.RestoreCommand;
@@ -57,6 +59,7 @@ import sys.storage.raft.node.telemetry.LogSetup;
     footer = {
       "",
       "Backup commands: backup, archive, send-backup, try-backup, read-backup.",
+      "To move in from a running etcd, use the command etcd.",
       "Each command accepts --help.",
       "RAFT_HEAP (256m) and RAFT_DIRECT_MEMORY (1g, for keys and values) set the memory.",
       "In a cgroup with a memory limit, the defaults follow that limit."
@@ -121,13 +124,17 @@ public final class Main implements Callable<Integer> {
     // Configure logging now, because the subcommands do not. By default, Logback prints the debug
     // lines of every library, and those lines can contain secrets.
     LogSetup.configure("info", "text");
-    CommandLine program = commandLine();
+    CommandLine program = commandLine(args);
     BackupCommands.addTo(program, args);
     System.exit(program.execute(args));
   }
 
-  public static CommandLine commandLine() {
+  /** Has the command {@code etcd} only if an argument names it, so that a member starts sooner. */
+  public static CommandLine commandLine(String... arguments) {
     var commandLine = new CommandLine(new Main());
+    if (List.of(arguments).contains("etcd")) {
+      commandLine.addSubcommand(EtcdMoveCommand.class);
+    }
     new EnvironmentVariables(System.getenv()).ignoreServices(commandLine);
     commandLine.setParameterExceptionHandler(
         (wrong, _) -> {

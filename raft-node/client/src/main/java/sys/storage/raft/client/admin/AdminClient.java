@@ -19,7 +19,7 @@ import sys.storage.raft.client.Problem;
  * limit of a request is the timeout passed to the constructor, plus any waiting time that the
  * request itself specifies.
  */
-public final class AdminClient implements AdminApi, AuthApi, StandbyApi {
+public final class AdminClient implements AdminApi, AuthApi, StandbyApi, EtcdMoveApi {
 
   private static final int MAX_SHOWN_BODY_CHARS = 200;
   private static final long MAX_ANSWER_BYTES = 4 << 20;
@@ -125,6 +125,25 @@ public final class AdminClient implements AdminApi, AuthApi, StandbyApi {
   @Override
   public Answer<AdminResult.Standby> promote(AdminRequest.Promote request) {
     return post("promote", request, AdminResult.Standby.class, 0);
+  }
+
+  @Override
+  public Answer<ComparisonStatus> compare(AdminRequest.Compare request) {
+    return post("compare", request, ComparisonStatus.class, 0);
+  }
+
+  @Override
+  public Answer<AdminResult.Standby> sharePrimaryAccess(AdminRequest.SharePrimaryAccess request) {
+    return post("share-primary-access", request, AdminResult.Standby.class, 0);
+  }
+
+  @Override
+  public Answer<EtcdAlarms> etcdAlarms() {
+    // The member may have to wait for silent endpoints before it reaches one that answers.
+    return send(
+        request("/admin/etcd-alarms").GET().build(),
+        timeout.plusMillis(MAX_EXTRA_WAIT_MILLIS),
+        EtcdAlarms.class);
   }
 
   @Override

@@ -144,6 +144,25 @@ public sealed interface AdminRequest {
       implements AdminRequest {}
 
   /**
+   * Starts a comparison with an etcd, or asks for its outcome.
+   *
+   * @param id chosen by the caller, and the same in each call about one comparison
+   * @param etcd absent for the etcd that the cluster follows. The member does not store it
+   */
+  @JsonInclude(JsonInclude.Include.NON_ABSENT)
+  record Compare(UUID clusterId, long operatorEpoch, UUID id, Optional<PrimaryAccess> etcd)
+      implements AdminRequest {}
+
+  /**
+   * Makes a member pass its stored access to an etcd on.
+   *
+   * @param receiver a voter or learner of the cluster, which may be the called member
+   * @param forced whether the receiver, as the leader, forces a promotion
+   */
+  record SharePrimaryAccess(UUID clusterId, long operatorEpoch, Member receiver, boolean forced)
+      implements AdminRequest {}
+
+  /**
    * Sets a member's list of voters, in the mode unsafe-early-vote. The member uses this list from
    * now on, regardless of its log. A blank member joins the cluster immediately. The request has no
    * expected configuration index, because the list is not a log entry.

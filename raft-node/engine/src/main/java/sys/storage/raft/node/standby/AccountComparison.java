@@ -38,10 +38,14 @@ final class AccountComparison {
     if (ours.enabled() != auth.enabled()) {
       found.add("authentication is enabled only in " + (auth.enabled() ? "etcd" : "the cluster"));
     }
-    compare("user", "roles", Maps.transformValues(ours.users(), User::roles), theirs.users(), found);
+    compare(
+        "user", "roles", Maps.transformValues(ours.users(), User::roles), theirs.users(), found);
     compare("role", "permissions", permissions(ours.roles()), permissions(theirs.roles()), found);
     long revision = auth.revision().orElse(ours.revision());
-    if (isCopy && found.lines().isEmpty() && !ours.users().isEmpty() && revision != ours.revision()) {
+    if (isCopy
+        && found.lines().isEmpty()
+        && !ours.users().isEmpty()
+        && revision != ours.revision()) {
       found.add(
           "a password may differ: the list of users "
               + Differences.unequal("revision", ours.revision(), revision));
@@ -53,7 +57,8 @@ final class AccountComparison {
   private static Map<String, Set<Permission>> permissions(Map<String, List<Permission>> roles) {
     var sets = new HashMap<String, Set<Permission>>();
     roles.forEach(
-        (role, granted) -> sets.put(role, role.equals(Accounts.ROOT) ? Set.of() : Set.copyOf(granted)));
+        (role, granted) ->
+            sets.put(role, role.equals(Accounts.ROOT) ? Set.of() : Set.copyOf(granted)));
     return sets;
   }
 

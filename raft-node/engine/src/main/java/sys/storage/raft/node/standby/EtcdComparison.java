@@ -45,7 +45,8 @@ public final class EtcdComparison implements AutoCloseable {
   private final boolean isCopy;
 
   private Phase phase = Phase.BEGIN;
-  private ComparisonStatus status = new ComparisonStatus(ComparisonStatus.RUNNING, "asking etcd", List.of());
+  private ComparisonStatus status =
+      new ComparisonStatus(ComparisonStatus.RUNNING, "asking etcd", List.of());
   private Optional<LeaseComparison> leases = Optional.empty();
   private KeyComparison keys;
   private List<String> unsettled = List.of();
@@ -180,17 +181,25 @@ public final class EtcdComparison implements AutoCloseable {
       return end(
           ComparisonStatus.EQUAL,
           "%s, %d leases, %d users and %d roles, %s"
-              .formatted(keys.counts(), state.leaseCount(), accounts.users().size(), accounts.roles().size(), keys.revisions()),
+              .formatted(
+                  keys.counts(),
+                  state.leaseCount(),
+                  accounts.users().size(),
+                  accounts.roles().size(),
+                  keys.revisions()),
           examples);
     }
     // Independent stores expire the same lease at different times, perhaps after its comparison.
-    boolean changed = !isCopy && (head.revision() != etcdRevision || newestRevision() != ourRevision);
+    boolean changed =
+        !isCopy && (head.revision() != etcdRevision || newestRevision() != ourRevision);
     if (changed && attempts < MOST_ATTEMPTS) {
       return enter(Phase.BEGIN);
     }
     return end(
         ComparisonStatus.DIFFERENT,
-        "the stores differ " + keys.revisions() + (changed ? ", and are still changing: stop their writers" : ""),
+        "the stores differ "
+            + keys.revisions()
+            + (changed ? ", and are still changing: stop their writers" : ""),
         examples);
   }
 

@@ -108,7 +108,8 @@ final class KeyComparison implements AutoCloseable {
 
   String revisions() {
     if (firstRevision != ourRevision) {
-      return "in parts at revisions %d to %d, because of frequent compactions".formatted(firstRevision, ourRevision);
+      return "in parts at revisions %d to %d, because of frequent compactions"
+          .formatted(firstRevision, ourRevision);
     }
     return ourRevision == etcdRevision
         ? "at revision " + ourRevision

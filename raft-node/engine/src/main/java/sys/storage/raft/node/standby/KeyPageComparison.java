@@ -29,21 +29,24 @@ import sys.storage.raft.node.state.read.RangePage;
  * @param bytes the size of those keys and their values
  * @param resumeAfter empty for the last page
  */
-record KeyPageComparison(int keys, long bytes, List<String> differences, Optional<Key> resumeAfter) {
+record KeyPageComparison(
+    int keys, long bytes, List<String> differences, Optional<Key> resumeAfter) {
   /** The state's lock is free between slices. Four hold up to 2,048 keys, or about 1 MiB. */
   private static final int SLICES = 4;
 
   /** As the start of a range, the lowest key; as its end, no end; as a suffix, the next key. */
   private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
-  private static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
+  private static final Comparator<ByteString> ORDER =
+      ByteString.unsignedLexicographicalComparator();
 
   /**
    * Compares the page that follows a key.
    *
    * @throws EtcdFailure if the cluster no longer has the pinned revision
    */
-  static KeyPageComparison of(PinnedRevision pinned, Optional<Key> after, EtcdClient etcd, long etcdRevision)
+  static KeyPageComparison of(
+      PinnedRevision pinned, Optional<Key> after, EtcdClient etcd, long etcdRevision)
       throws IOException, InterruptedException, EtcdFailure {
     var ours = new ArrayDeque<KeyValue>();
     long bytes = 0;
@@ -60,7 +63,10 @@ record KeyPageComparison(int keys, long bytes, List<String> differences, Optiona
     } while (last.isPresent() && slices < SLICES && bytes < RangePage.MAX_BYTES);
     int keys = ours.size();
     RangeRequest.Builder range =
-        RangeRequest.newBuilder().setKey(behind(after)).setRangeEnd(behind(last)).setRevision(etcdRevision);
+        RangeRequest.newBuilder()
+            .setKey(behind(after))
+            .setRangeEnd(behind(last))
+            .setRevision(etcdRevision);
     return new KeyPageComparison(keys, bytes, compare(ours, etcd, range), last);
   }
 
@@ -68,7 +74,8 @@ record KeyPageComparison(int keys, long bytes, List<String> differences, Optiona
     return key.map(it -> ByteString.copyFrom(it.next().bytes())).orElse(ZERO);
   }
 
-  private static List<String> compare(Deque<KeyValue> ours, EtcdClient etcd, RangeRequest.Builder range)
+  private static List<String> compare(
+      Deque<KeyValue> ours, EtcdClient etcd, RangeRequest.Builder range)
       throws IOException, InterruptedException {
     var found = new Differences();
     RangeResponse page;
@@ -105,11 +112,17 @@ record KeyPageComparison(int keys, long bytes, List<String> differences, Optiona
     } else if (ours.getModRevision() != theirs.getModRevision()) {
       how = Differences.unequal("mod_revision", ours.getModRevision(), theirs.getModRevision());
     } else if (ours.getCreateRevision() != theirs.getCreateRevision()) {
-      how = Differences.unequal("create_revision", ours.getCreateRevision(), theirs.getCreateRevision());
+      how =
+          Differences.unequal(
+              "create_revision", ours.getCreateRevision(), theirs.getCreateRevision());
     } else if (ours.getVersion() != theirs.getVersion()) {
       how = Differences.unequal("version", ours.getVersion(), theirs.getVersion());
     } else if (ours.getLease() != theirs.getLease()) {
-      how = Differences.unequal("the lease", Differences.lease(ours.getLease()), Differences.lease(theirs.getLease()));
+      how =
+          Differences.unequal(
+              "the lease",
+              Differences.lease(ours.getLease()),
+              Differences.lease(theirs.getLease()));
     } else {
       return Optional.empty();
     }
@@ -117,7 +130,8 @@ record KeyPageComparison(int keys, long bytes, List<String> differences, Optiona
   }
 
   private static String onlyIn(boolean etcd, KeyValue item) {
-    String lease = item.getLease() == 0 ? "" : ", with the lease " + Differences.lease(item.getLease());
+    String lease =
+        item.getLease() == 0 ? "" : ", with the lease " + Differences.lease(item.getLease());
     return line(item, Differences.onlyIn(etcd) + lease);
   }
 

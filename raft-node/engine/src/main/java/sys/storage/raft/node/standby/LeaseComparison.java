@@ -66,7 +66,8 @@ final class LeaseComparison {
     int end = Math.min(ids.length, compared + LEASES_PER_STEP);
     var granted = new HashMap<Long, OptionalLong>();
     if (compared < end) {
-      for (EtcdClient.Lease lease : etcd.leases(Arrays.stream(ids, compared, end).boxed().toList())) {
+      for (EtcdClient.Lease lease :
+          etcd.leases(Arrays.stream(ids, compared, end).boxed().toList())) {
         granted.put(lease.id(), OptionalLong.of(lease.grantedSeconds()));
       }
     }

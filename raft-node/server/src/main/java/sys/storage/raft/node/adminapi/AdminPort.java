@@ -17,6 +17,7 @@ import sys.storage.raft.node.tls.PortTls;
 public final class AdminPort implements Drainable, AutoCloseable {
 
   private final HttpPort port;
+  private final EtcdMoveRoutes move;
 
   /**
    * Opens the port.
@@ -36,6 +37,7 @@ public final class AdminPort implements Drainable, AutoCloseable {
       BackupRoutes backups,
       LogRoutes log,
       ClusterRoleRoutes roles,
+      EtcdMoveRoutes move,
       RootAccount root,
       FaultRoutes faults,
       Map<String, Supplier<Object>> reports,
@@ -43,6 +45,7 @@ public final class AdminPort implements Drainable, AutoCloseable {
       Optional<NodeTls> tls,
       String bindAddress,
       int portNumber) {
+    this.move = move;
     port =
         HttpPort.open(
             "admin",
@@ -57,6 +60,7 @@ public final class AdminPort implements Drainable, AutoCloseable {
               backups.addTo(config.routes);
               log.addTo(config.routes);
               roles.addTo(config.routes);
+              move.addTo(config.routes);
               new RootPasswordRoute(administration.maintenance().access(), root)
                   .addTo(config.routes);
               faults.addTo(config.routes);
@@ -83,5 +87,6 @@ public final class AdminPort implements Drainable, AutoCloseable {
   @Override
   public void close() {
     port.close();
+    move.close();
   }
 }

@@ -18,9 +18,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raft.client.admin.AdminClient;
 import sys.storage.raft.client.admin.AdminSecrets;
+import sys.storage.raft.client.admin.EtcdMoveApi;
 import sys.storage.raft.node.settings.NodeSettings;
 import sys.storage.raft.node.settings.PeerHosts;
 import sys.storage.raft.node.settings.Printable;
@@ -82,7 +82,8 @@ final class AdminConnection {
   private CommandSpec spec = CommandSpec.create();
 
   interface Task {
-    void run(Function<String, AdminApi> members, Consumer<String> progress, Steps.Timeout timeout)
+    void run(
+        Function<String, EtcdMoveApi> members, Consumer<String> progress, Steps.Timeout timeout)
         throws Steps.Failure, InterruptedException;
   }
 
@@ -92,6 +93,13 @@ final class AdminConnection {
 
   /** Runs the task, prints its progress or failure, and returns the exit code. */
   int run(Task task) throws InterruptedException {
+    return run(spec.name(), task);
+  }
+
+  /**
+   * @param failure the words before the reason of a failure
+   */
+  int run(String failure, Task task) throws InterruptedException {
     check();
     try (HttpClient http = httpClient()) {
       AdminSecrets secrets =
@@ -104,9 +112,9 @@ final class AdminConnection {
           new Steps.Timeout(timeout.orElse(DEFAULT_TIMEOUT), timeout.isEmpty()));
       return 0;
     } catch (Steps.Failure e) {
-      return fail(String.valueOf(e.getMessage()));
+      return fail(failure, String.valueOf(e.getMessage()));
     } catch (IOException | IllegalArgumentException e) {
-      return fail("cannot use --admin-secrets or --tls-dir: " + e);
+      return fail(failure, "cannot use --admin-secrets or --tls-dir: " + e);
     }
   }
 
@@ -145,8 +153,8 @@ final class AdminConnection {
     return hosts().address(tlsDir.isEmpty() ? "http" : "https", name, adminPort);
   }
 
-  private int fail(String reason) {
-    spec.commandLine().getErr().println(spec.name() + ": " + Printable.of(reason));
+  private int fail(String failure, String reason) {
+    spec.commandLine().getErr().println(failure + ": " + Printable.of(reason));
     return 1;
   }
 }

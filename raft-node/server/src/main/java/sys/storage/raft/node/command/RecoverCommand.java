@@ -43,6 +43,7 @@ public final class RecoverCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     return connection.run(
         (members, progress, timeout) ->
-            new MajorityRecovery(connection.names(), members, progress).run(survivor, timeout));
+            new MajorityRecovery(connection.names(), members::apply, progress)
+                .run(survivor, timeout));
   }
 }

@@ -53,7 +53,7 @@ public final class VotersCommand implements Callable<Integer> {
             allowRemoval);
     return connection.run(
         (members, progress, timeout) -> {
-          new VoterChange(goal, members, progress).run(timeout);
+          new VoterChange(goal, members::apply, progress).run(timeout);
           progress.accept("the voters are " + String.join(", ", goal.voters()));
         });
   }

@@ -23,7 +23,8 @@ public final class ResponseHeaders {
     return id(member.incarnation());
   }
 
-  private static long id(UUID uuid) {
+  /** Returns the numeric id of a cluster or an incarnation. */
+  public static long id(UUID uuid) {
     long id = uuid.getMostSignificantBits() ^ uuid.getLeastSignificantBits();
     return id == 0 ? 1 : id; // 0 means no member.
   }

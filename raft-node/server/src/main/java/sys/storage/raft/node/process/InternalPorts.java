@@ -9,6 +9,7 @@ import sys.storage.raft.node.adminapi.AdminPort;
 import sys.storage.raft.node.adminapi.AdvertisedUrls;
 import sys.storage.raft.node.adminapi.BackupRoutes;
 import sys.storage.raft.node.adminapi.ClusterRoleRoutes;
+import sys.storage.raft.node.adminapi.EtcdMoveRoutes;
 import sys.storage.raft.node.adminapi.FaultRoutes;
 import sys.storage.raft.node.adminapi.LogRoutes;
 import sys.storage.raft.node.clock.ClockProbe;
@@ -46,6 +47,7 @@ record InternalPorts(HttpPort peer, AdminPort admin, PeerSecretRequirement peerS
             new BackupRoutes(engine.node, engine.store),
             new LogRoutes(engine.node, engine.store, engine.archive),
             new ClusterRoleRoutes(administration, engine.standby, engine.standbyFiles),
+            new EtcdMoveRoutes(administration, engine.standby, engine.reports),
             engine.root,
             new FaultRoutes(
                 engine.faults.map(

@@ -17,25 +17,25 @@ public final class Steps {
   public static final class Failure extends Exception {
     private static final long serialVersionUID = 1;
 
-    Failure(String message) {
+    public Failure(String message) {
       super(message);
     }
   }
 
   /** An obstacle that may pass, such as an election. */
-  static final class NotYet extends Exception {
+  public static final class NotYet extends Exception {
     private static final long serialVersionUID = 1;
 
     private final boolean moved;
 
-    NotYet(String message) {
+    public NotYet(String message) {
       this(message, false);
     }
 
     /**
      * @param moved whether a member has received more data since the last step
      */
-    NotYet(String message, boolean moved) {
+    public NotYet(String message, boolean moved) {
       super(message);
       this.moved = moved;
     }
@@ -48,7 +48,8 @@ public final class Steps {
    */
   public record Timeout(Duration length, boolean sinceProgress) {}
 
-  interface Step {
+  /** Decides from the members' current state what to do next. */
+  public interface Step {
     /** Returns true if this step was the last one. */
     boolean take() throws Failure, NotYet;
   }
@@ -56,6 +57,16 @@ public final class Steps {
   private Steps() {}
 
   static void repeat(Step step, Timeout timeout, Consumer<String> progress)
+      throws Failure, InterruptedException {
+    repeat("the change", step, timeout, progress);
+  }
+
+  /**
+   * Returns after the last step.
+   *
+   * @param subject what the message about a timeout calls the work
+   */
+  public static void repeat(String subject, Step step, Timeout timeout, Consumer<String> progress)
       throws Failure, InterruptedException {
     long started = System.nanoTime();
     String obstacle = "";
@@ -76,12 +87,14 @@ public final class Steps {
       }
     } while (Duration.ofNanos(System.nanoTime() - started).compareTo(timeout.length()) < 0);
     throw new Failure(
-        "the change is not complete after %d s%s: run the same command again to continue"
+        "%s is not complete after %d s%s: run the same command again to continue"
             .formatted(
-                timeout.length().toSeconds(), timeout.sinceProgress() ? " without progress" : ""));
+                subject,
+                timeout.length().toSeconds(),
+                timeout.sinceProgress() ? " without progress" : ""));
   }
 
-  static <T> T result(Answer<T> answer) throws Failure, NotYet {
+  public static <T> T result(Answer<T> answer) throws Failure, NotYet {
     return switch (answer) {
       case Answer.Ok<T>(T value) -> value;
       case Answer.Refused<T>(Problem problem) when PERMANENT.contains(problem.type()) ->

@@ -22,7 +22,9 @@ import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminResult;
+import sys.storage.raft.client.admin.EtcdMoveApi;
 import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.node.voters.Steps.Failure;
 import sys.storage.raft.node.voters.Steps.NotYet;
 
@@ -89,7 +91,7 @@ public final class VoterChange {
       create(statuses.firstEntry().getValue().member());
       return false;
     }
-    NodeStatus leader = leader(statuses.values());
+    NodeStatus leader = leader(statuses.values(), members);
     var calls = new LeaderCalls(leader);
     if (!leader.configuration().outgoing().isEmpty()) {
       calls.commitNew();
@@ -108,7 +110,7 @@ public final class VoterChange {
     return calls.approach(wanted);
   }
 
-  static void requireName(String name, NodeStatus status) throws Failure {
+  public static void requireName(String name, NodeStatus status) throws Failure {
     if (!status.member().name().equals(name)) {
       throw new Failure(
           "the member at the address of %s is named %s: check --peer-host"
@@ -141,7 +143,9 @@ public final class VoterChange {
     progress.accept("created cluster %s on %s".formatted(cluster, first.name()));
   }
 
-  private NodeStatus leader(Collection<NodeStatus> statuses) throws Failure, NotYet {
+  /** Returns the status of the leader that these members know, once a majority confirms it. */
+  public static NodeStatus leader(
+      Collection<NodeStatus> statuses, Function<String, AdminApi> members) throws Failure, NotYet {
     requireOneCluster(statuses);
     NodeStatus witness =
         statuses.stream()
@@ -209,6 +213,7 @@ public final class VoterChange {
         return true;
       } else {
         catchUp(joining);
+        shareAccessToEtcd(joining);
         enterJoint(wanted);
       }
       return false;
@@ -238,6 +243,20 @@ public final class VoterChange {
         throw learners.obstacle(lagging, result(api.status(false)));
       }
       progress.accept("CatchUp: " + names(joining));
+    }
+
+    /** A voter without the access would stop the copy of an etcd by winning an election. */
+    private void shareAccessToEtcd(List<Member> joining) throws Failure, NotYet {
+      StandbyStatus standby = leader.standby().orElse(StandbyStatus.ORDINARY);
+      if (standby.accessVersion().isPresent()
+          && standby.copying().flatMap(StandbyStatus.Copying::etcd).isPresent()
+          && api instanceof EtcdMoveApi move) {
+        for (Member member : joining) {
+          result(
+              move.sharePrimaryAccess(
+                  new AdminRequest.SharePrimaryAccess(cluster, epoch, member, false)));
+        }
+      }
     }
 
     /** A leader that is leaving hands over first, so that writes need not wait for an election. */

@@ -26,7 +26,7 @@ final class RunningCommand implements AutoCloseable {
     journal.note(name);
     String[] all = Stream.concat(words.stream(), arguments.stream()).toArray(String[]::new);
     var writer = new PrintWriter(output, true);
-    CommandLine program = Main.commandLine();
+    CommandLine program = Main.commandLine(all);
     BackupCommands.addTo(program, all);
     program.setOut(writer).setErr(writer);
     program.setExecutionExceptionHandler(

@@ -42,7 +42,7 @@ final class CompatibilityTest {
 
   @Test
   void flagsAndVariablesRemain() throws IOException {
-    CommandLine member = sys.storage.raft.node.Main.commandLine();
+    CommandLine member = sys.storage.raft.node.Main.commandLine("etcd");
     BackupCommands.addTo(member, "backup");
     assertKept(
         "flags",

@@ -42,7 +42,7 @@ final class ConfigurationPageTest {
 
   @Test
   void thePageListsEveryFlag() throws IOException {
-    CommandLine member = sys.storage.raft.node.Main.commandLine();
+    CommandLine member = sys.storage.raft.node.Main.commandLine("etcd");
     BackupCommands.addTo(member, "backup");
     GeneratedPage.assertCurrent(
         "configuration.md",
@@ -75,14 +75,16 @@ final class ConfigurationPageTest {
 
   private static String sections(CommandLine program) {
     CommandSpec command = program.getCommandSpec();
-    return "\n## %s\n\n%s\n\n| flag | variable | meaning |\n|---|---|---|\n%s%s"
+    String rows =
+        command.options().stream()
+            .filter(option -> !option.hidden() && !option.usageHelp() && !option.versionHelp())
+            .map(ConfigurationPageTest::row)
+            .collect(Collectors.joining());
+    return "\n## %s\n\n%s\n%s%s"
         .formatted(
             command.qualifiedName(),
             markdown(command.usageMessage().description()),
-            command.options().stream()
-                .filter(option -> !option.hidden() && !option.usageHelp() && !option.versionHelp())
-                .map(ConfigurationPageTest::row)
-                .collect(Collectors.joining()),
+            rows.isEmpty() ? "" : "\n| flag | variable | meaning |\n|---|---|---|\n" + rows,
             program.getSubcommands().values().stream()
                 .map(ConfigurationPageTest::sections)
                 .collect(Collectors.joining()));

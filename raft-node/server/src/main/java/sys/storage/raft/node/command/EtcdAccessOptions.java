@@ -1,0 +1,146 @@
+package sys.storage.raft.node.command;
+
+import java.io.Console;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+import sys.storage.raft.client.Login;
+import sys.storage.raft.client.admin.PrimaryAccess;
+import sys.storage.raft.node.tls.StandbyClientTls;
+
+/** The arguments with which the members reach an etcd. They have the names that etcdctl uses. */
+final class EtcdAccessOptions {
+  private static final String PASSWORD_VARIABLE = "ETCDCTL_PASSWORD";
+
+  /** The members accept admin requests of 64 KiB. */
+  private static final int MOST_FILE_BYTES = 48 << 10;
+
+  @Option(
+      names = "--endpoints",
+      split = ",",
+      paramLabel = "URL",
+      description = "etcd's client URLs, as the members reach them.")
+  private List<String> endpoints = List.of();
+
+  @Option(names = "--cacert", paramLabel = "FILE", description = "The CA of etcd's certificates.")
+  private Optional<String> authority = Optional.empty();
+
+  @Option(names = "--cert", paramLabel = "FILE", description = "A client certificate for etcd.")
+  private Optional<String> certificate = Optional.empty();
+
+  @Option(names = "--key", paramLabel = "FILE", description = "The key of that certificate.")
+  private Optional<String> key = Optional.empty();
+
+  @Option(
+      names = "--user",
+      paramLabel = "NAME[:PASSWORD]",
+      description =
+          "A user of etcd with the role root. If no flag gives the password, it comes from "
+              + PASSWORD_VARIABLE
+              + " or a prompt.")
+  private Optional<String> user = Optional.empty();
+
+  @Option(
+      names = "--password-file",
+      paramLabel = "FILE",
+      description = "A file with the password, or - for standard input.")
+  private Optional<String> passwordFile = Optional.empty();
+
+  @Option(
+      names = "--password",
+      paramLabel = "PASSWORD",
+      description = "The password, which other users of this machine can then see.")
+  private Optional<String> password = Optional.empty();
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec = CommandSpec.create();
+
+  /** Returns empty if none of the flags is given. */
+  Optional<PrimaryAccess> ifGiven() {
+    boolean given =
+        !endpoints.isEmpty()
+            || Stream.of(authority, certificate, key, user, passwordFile, password)
+                .anyMatch(Optional::isPresent);
+    return given ? Optional.of(access()) : Optional.empty();
+  }
+
+  PrimaryAccess access() {
+    try {
+      if (endpoints.isEmpty()) {
+        throw new IllegalArgumentException("name etcd's client URLs with --endpoints");
+      }
+      String scheme = authority.isPresent() || certificate.isPresent() ? "https://" : "http://";
+      var access =
+          new PrimaryAccess(
+              "",
+              endpoints.stream().map(it -> it.contains("://") ? it : scheme + it).toList(),
+              login(),
+              authority.map(this::read),
+              certificate.map(this::read),
+              key.map(this::read));
+      var unused = StandbyClientTls.context(access);
+      return access.toEtcd();
+    } catch (IllegalArgumentException | IOException e) {
+      throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private Optional<Login> login() {
+    List<String> parts = user.map(it -> List.of(it.split(":", 2))).orElse(List.of());
+    List<String> given =
+        Stream.of(
+                parts.stream().skip(1).findFirst(),
+                password,
+                passwordFile.map(file -> read(file).replaceFirst("\\r?\\n\\z", "")))
+            .flatMap(Optional::stream)
+            .toList();
+    if (given.size() > 1) {
+      throw new IllegalArgumentException("give the password only once");
+    }
+    if (parts.isEmpty() && given.isEmpty()) {
+      return Optional.empty();
+    }
+    if (parts.isEmpty() || parts.getFirst().isEmpty()) {
+      throw new IllegalArgumentException("name etcd's user with --user");
+    }
+    return Optional.of(
+        new Login(parts.getFirst(), given.isEmpty() ? askForPassword() : given.getFirst()));
+  }
+
+  private static String askForPassword() {
+    return Optional.ofNullable(System.getenv(PASSWORD_VARIABLE))
+        .or(
+            () ->
+                Optional.ofNullable(System.console())
+                    .filter(Console::isTerminal)
+                    .map(it -> it.readPassword("Password: "))
+                    .map(String::new))
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "--user needs a password: pass --password-file, or set " + PASSWORD_VARIABLE));
+  }
+
+  private String read(String file) {
+    try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
+      byte[] bytes = in.readNBytes(MOST_FILE_BYTES + 1);
+      if (bytes.length > MOST_FILE_BYTES) {
+        throw new IllegalArgumentException(
+            "%s is longer than %d bytes: keep only what etcd needs"
+                .formatted(file, MOST_FILE_BYTES));
+      }
+      return new String(bytes, StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new IllegalArgumentException("cannot read %s: %s".formatted(file, e), e);
+    }
+  }
+}

@@ -1,0 +1,135 @@
+package sys.storage.raft.node.move;
+
+import static sys.storage.raft.node.voters.Steps.result;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import sys.storage.raft.client.admin.AdminRequest;
+import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
+import sys.storage.raft.node.voters.Steps;
+import sys.storage.raft.node.voters.Steps.Failure;
+import sys.storage.raft.node.voters.Steps.NotYet;
+
+/** Starts the switch from etcd, which the cluster carries out, and tells the user what to do. */
+public final class SwitchSteps implements Steps.Step {
+  /**
+   * How long a member may take to learn of the switch, and to open the port that etcd has freed.
+   */
+  private static final Duration MEMBER_PATIENCE = Duration.ofSeconds(10);
+
+  private final Members members;
+  private final boolean forced;
+  private final Consumer<String> progress;
+  private final LongSupplier nanos;
+  private final CopyProgress copy;
+  private boolean begun;
+  private boolean mayStopEtcd;
+  private OptionalLong switchedNanos = OptionalLong.empty();
+
+  public SwitchSteps(
+      Members members, boolean forced, Consumer<String> progress, LongSupplier nanos) {
+    this.members = members;
+    this.forced = forced;
+    this.progress = progress;
+    this.nanos = nanos;
+    this.copy = new CopyProgress(nanos);
+  }
+
+  /** Whether the cluster goes on switching if the command ends now. */
+  public boolean isInProgress() {
+    return begun && switchedNanos.isEmpty();
+  }
+
+  @Override
+  public boolean take() throws Failure, NotYet {
+    Leader leader = members.leader();
+    leader.requireNoOtherPrimary();
+    if (leader.hasRole(StandbyStatus.PRIMARY)) {
+      finish(leader);
+      return true;
+    }
+    if (leader.hasRole(StandbyStatus.STANDBY)) {
+      begin(leader);
+      return false;
+    }
+    begun = true;
+    members.shareAccess(leader, forced);
+    if (leader.etcdSwitch().isPresent()) {
+      announce(leader);
+    }
+    throw copy.obstacle(leader);
+  }
+
+  private void begin(Leader leader) throws Failure, NotYet {
+    if (begun) {
+      begun = false;
+      throw new Failure(
+          "the switch was undone, so keep etcd running. If the operator manages this cluster, switch by removing spec.replicaOf");
+    }
+    members.shareAccess(leader, forced);
+    if (leader.etcdSwitch().isEmpty()) {
+      throw copy.obstacle(leader);
+    }
+    result(
+        leader
+            .api()
+            .promote(
+                new AdminRequest.Promote(
+                    leader.cluster(), leader.epoch(), leader.standby().roleVersion())));
+    begun = true;
+    progress.accept("the switch has begun: keep etcd running until this command says otherwise");
+  }
+
+  private void announce(Leader leader) {
+    boolean ready = leader.isAt(EtcdSwitch.AWAITING_SHUTDOWN);
+    if (ready != mayStopEtcd) {
+      mayStopEtcd = ready;
+      progress.accept(
+          ready
+              ? "stop etcd now: it refuses writes, and the members have all its data, up to revision "
+                  + leader.etcdRevision()
+              : "keep etcd running, or start it again: the switch must repeat its checks");
+    }
+  }
+
+  private void finish(Leader leader) throws Failure, NotYet {
+    StandbyStatus.Promotion promotion =
+        leader
+            .standby()
+            .promotion()
+            .orElseThrow(
+                () -> new Failure("this cluster follows no etcd: run raft-node etcd follow first"));
+    long switched = switchedNanos.orElseGet(nanos);
+    switchedNanos = OptionalLong.of(switched);
+    List<NodeStatus> voters = members.voters(leader, _ -> {});
+    List<String> late = voters.stream().flatMap(it -> delayOf(it).stream()).toList();
+    if (!late.isEmpty() && nanos.getAsLong() - switched < MEMBER_PATIENCE.toNanos()) {
+      throw new NotYet(late.getFirst());
+    }
+    late.forEach(reason -> progress.accept("warning: " + reason));
+    var deletion =
+        new AdminRequest.SetPrimaryAccess(leader.cluster(), leader.epoch(), Optional.empty());
+    for (NodeStatus voter : voters) {
+      if (promotion.formerFenced() && Members.accessVersion(voter).isPresent()) {
+        result(members.api(voter).setPrimaryAccess(deletion));
+      }
+    }
+    progress.accept(StatusReport.tookOver(promotion));
+    if (forced) {
+      progress.accept("the switch was forced: make sure that no client can reach etcd");
+    }
+  }
+
+  private static Optional<String> delayOf(NodeStatus voter) {
+    String name = voter.member().name();
+    return voter.standby().orElse(StandbyStatus.ORDINARY).role().equals(StandbyStatus.PRIMARY)
+        ? voter.portProblem().map(problem -> name + ": " + problem)
+        : Optional.of(name + " has not learnt of the switch yet");
+  }
+}
