@@ -58,7 +58,10 @@ public enum FeatureLevel {
   /** The peer port takes compressed frames. Only the receiver needs to support the level. */
   COMPRESSED_FRAMES(11),
   /** A member of a replaced cluster can be fenced. Only that member needs to support the level. */
-  FENCED_MEMBERS(11);
+  FENCED_MEMBERS(11),
+
+  /** A standby's primary can be an etcd. */
+  ETCD_PRIMARY(12);
 
   /** The highest level that this release supports. */
   public static final int HIGHEST =

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.state.execution;
 
+import sys.storage.raft.node.state.lineage.EtcdSource;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.Optional;
@@ -32,13 +33,15 @@ public final class EntryExecutor implements AutoCloseable {
   private final StoredData data;
   private final PartialPrimarySnapshot arriving;
   private final StandbyCopyExecutor copies;
+  private final EtcdCopyExecutor etcdCopies;
   private Lineage lineage = Lineage.NONE;
   private ClusterSecret secret = ClusterSecret.NONE;
 
   public EntryExecutor(StoredData data, StandbyStorage storage) {
     this.data = data;
     this.arriving = new PartialPrimarySnapshot(storage);
-    this.copies = new StandbyCopyExecutor(data, arriving, storage);
+    this.etcdCopies = new EtcdCopyExecutor(data, arriving);
+    this.copies = new StandbyCopyExecutor(data, arriving, storage, etcdCopies);
   }
 
   public Lineage lineage() {
@@ -126,7 +129,8 @@ public final class EntryExecutor implements AutoCloseable {
       var lost =
           new ReplicationPosition(
               ReplicationPosition.UNKNOWN, ClusterRoleState.primary(0), copiedClockAt(entry), 0);
-      lineage = lineage.copying(lineage.epochs(), lost);
+ Lineage reset = lineage.copying(lineage.epochs(), lost);
+      lineage = lineage.ownsEpoch() ? reset : unsealed(reset);
     }
   }
 
@@ -154,7 +158,10 @@ public final class EntryExecutor implements AutoCloseable {
   private Lineage after(StandbyCommand command, Entry entry) throws IOException {
     ClusterRoleState standing = lineage.standing();
     return switch (command) {
-      case StandbyCommand.RoleChange change -> lineage.with(standing.after(change));
+      case StandbyCommand.RoleChange change -> {
+        ClusterRoleState next = standing.after(change);
+        yield next.equals(standing) ? lineage : unsealed(lineage.with(next));
+      }
       case StandbyCommand.HandOver handOver ->
           lineage.ownsEpoch() ? lineage.with(standing.after(handOver, lineage.epochs())) : lineage;
       case StandbyCommand.TakeOver takeOver ->
@@ -169,7 +176,49 @@ public final class EntryExecutor implements AutoCloseable {
               : lineage;
       case StandbyCommand.Copying copying ->
           standing.role().copies() ? copies.execute(copying, lineage) : lineage;
+      case StandbyCommand.OfEtcd ofEtcd -> lineage.copiesEtcd() ? afterEtcd(ofEtcd, entry) : lineage;
     };
+  }
+
+  /** Carries the etcd over to a changed lineage, and invalidates its seal and pending commands. */
+  private Lineage unsealed(Lineage changed) {
+    return lineage.etcd().map(source -> changed.with(source.next())).orElse(changed);
+  }
+
+  private Lineage afterEtcd(StandbyCommand.OfEtcd command, Entry entry) throws IOException {
+    EtcdSource source = lineage.etcd().orElseThrow();
+    if (command.version() != source.version()) {
+      return lineage;
+    }
+    return switch (command) {
+      case StandbyCommand.CopyEtcd copy -> etcdCopies.copy(copy, lineage, clockAt(entry));
+      case StandbyCommand.CopyEtcdParts copy -> etcdCopies.copy(copy, lineage, clockAt(entry));
+      case StandbyCommand.SealEtcd seal ->
+          lineage.role() == ClusterRole.PROMOTING && seal.roleVersion() == lineage.standing().version()
+              ? lineage.with(source.seal(seal.memberUrls()))
+              : lineage;
+      case StandbyCommand.UnsealEtcd _ -> unsealed(lineage);
+      case StandbyCommand.TakeOverEtcd takeOver ->
+          source.sealed() ? takeOverFromEtcd(takeOver.epoch(), data.keyspace().revision(), entry) : lineage;
+    };
+  }
+
+  /** Starts the epoch after etcd's. An etcd knows no hand-over, so nobody is left to be fenced. */
+  private Lineage takeOverFromEtcd(UUID epoch, long revision, Entry entry) {
+    boolean lossless = lineage.isSealed();
+    if (!lossless) {
+      // etcd has deleted the keys of these leases in revisions that this cluster will never get.
+      data.keyspace().leases().grantMissing();
+    }
+    Lineage primary = startEpoch(lineage.epochs().number() + 1, epoch, lossless, revision, entry);
+    return unsealed(primary).with(new Promotion(revision, lossless, true));
+  }
+
+  private Lineage startEpoch(long number, UUID id, boolean lossless, long revision, Entry entry) {
+    long version = lineage.standing().version() + 1;
+    long clock = copiedClockAt(entry);
+    var next = new Epoch(number, id, lossless, revision, entry.index(), version, clock, clock - entry.logTimeMillis());
+    return lineage.owning(lineage.epochs().then(next), version);
   }
 
   private Lineage takeOver(StandbyCommand.TakeOver takeOver, Entry entry) {
@@ -181,28 +230,19 @@ public final class EntryExecutor implements AutoCloseable {
           ? resumed
           : resumed.with(new Promotion(revision, true, true));
     }
-    boolean lossless = lineage.successor().equals(Optional.of(takeOver.cluster()));
+    boolean lossless = lineage.isSealed() || lineage.successor().equals(Optional.of(takeOver.cluster()));
     if (!lossless) {
       data.skipRevisions(takeOver.wallNanos());
+    }
+    if (lineage.etcd().isPresent() && !lineage.ownsEpoch()) {
+      return takeOverFromEtcd(takeOver.epoch(), revision, entry);
     }
     // If the primary has handed over to another standby, that standby uses the next epoch number.
     // This cluster then skips that number, because it needs a higher one to fence the other standby
     // (rule 28 in docs/internals/protocol.md).
     long number =
         lineage.epochs().number() + (!lossless && lineage.successor().isPresent() ? 2 : 1);
-    long version = lineage.standing().version() + 1;
-    long clock = copiedClockAt(entry);
-    var next =
-        new Epoch(
-            number,
-            takeOver.epoch(),
-            lossless,
-            revision,
-            entry.index(),
-            version,
-            clock,
-            clock - entry.logTimeMillis());
-    Lineage primary = lineage.owning(lineage.epochs().then(next), version);
+    Lineage primary = startEpoch(number, takeOver.epoch(), lossless, revision, entry);
     // A cluster that was restored from a standby's backup must never fence the real primary.
     boolean restored =
         !takeOver.hasAccess()

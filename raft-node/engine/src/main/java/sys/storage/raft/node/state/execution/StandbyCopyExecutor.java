@@ -27,11 +27,13 @@ final class StandbyCopyExecutor {
   private final StoredData data;
   private final PartialPrimarySnapshot arriving;
   private final StandbyStorage storage;
+  private final EtcdCopyExecutor etcd;
 
-  StandbyCopyExecutor(StoredData data, PartialPrimarySnapshot arriving, StandbyStorage storage) {
+  StandbyCopyExecutor(StoredData data, PartialPrimarySnapshot arriving, StandbyStorage storage, EtcdCopyExecutor etcd) {
     this.data = data;
     this.arriving = arriving;
     this.storage = storage;
+ this.etcd = etcd;
   }
 
   /** Returns the lineage after the command. */
@@ -44,7 +46,7 @@ final class StandbyCopyExecutor {
         yield lineage;
       }
       case StandbyCommand.LoadEnd end -> {
-        Optional<PartialPrimarySnapshot.Parts> whole = arriving.completedBy(end);
+        Optional<PartialPrimarySnapshot.Parts> whole = arriving.completed(end.load(), end.bytes());
         yield whole.isPresent() ? load(whole.get(), end, lineage) : lineage;
       }
     };
@@ -98,7 +100,8 @@ final class StandbyCopyExecutor {
       case StandbyCommand.FormerFenced _,
           StandbyCommand.StandbySeen _,
           StandbyCommand.StandbyCalled _,
-          StandbyCommand.Copying _ ->
+          StandbyCommand.OfEtcd _,
+ StandbyCommand.Copying _ ->
           owner;
     };
   }
@@ -126,6 +129,9 @@ final class StandbyCopyExecutor {
         head = SnapshotBody.readHead(body, HistoryLimits.DEFAULTS);
       }
       Lineage source = head.lineage();
+      if (source.etcd().isPresent() && source.epochs().isEmpty()) {
+        return etcd.load(whole, head, lineage);
+      }
       long revision = data.keyspace().revision();
       if (!source.isSource()
           || lineage.epochs().refusalOf(source.epochs(), revision, head.revision()).isPresent()) {

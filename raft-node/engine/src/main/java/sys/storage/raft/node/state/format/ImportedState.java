@@ -1,5 +1,6 @@
 package sys.storage.raft.node.state.format;
 
+import sys.storage.raft.node.state.lineage.EtcdSource;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -43,25 +44,35 @@ public record ImportedState(
 
   @Override
   public void writeTo(DataOutputStream body) throws IOException {
-    int level = FeatureLevel.HIGHEST;
+    write(body, Lineage.NONE);
+  }
+
+  /** Writes the body for a standby that follows an etcd. */
+  public void writeTo(DataOutputStream body, EtcdSource source) throws IOException {
+    write(body, Lineage.NONE.with(source));
+  }
+
+  private void write(DataOutputStream body, Lineage lineage) throws IOException {
+    var reach = new HistoryCompactor.Reach(revision, revision, HistoryLimits.DEFAULTS, true, OptionalLong.of(revision));
+    SnapshotBody.Writer out = start(body, FeatureLevel.HIGHEST, reach, RetainedHistory.Saved.from(revision), lineage);
+    keys.forEach(out::key);
+    out.end(Optional.empty());
+  }
+
+  /**
+   * Writes the head, the users and the leases. The caller adds the changes after {@code retained.first()}, the keys and the end.
+   */
+  public SnapshotBody.Writer start(DataOutputStream body, int level, HistoryCompactor.Reach reach, RetainedHistory.Saved retained, Lineage lineage) throws IOException {
     var table = new SessionTable(Retention.BY_LEVEL);
     table.raise(level);
     var sessions = new ByteArrayOutputStream();
     table.writeTo(new DataOutputStream(sessions));
 
     var out = new SnapshotBody.Writer(body, SnapshotBody.version(level));
-    out.start(
-        revision,
-        new HistoryCompactor.Reach(
-            revision, revision, HistoryLimits.DEFAULTS, true, OptionalLong.of(revision)),
-        RetainedHistory.Saved.from(revision),
-        revision + 1,
-        sessions.toByteArray(),
-        Lineage.NONE,
+    out.start(revision, reach, retained, retained.first() + 1, sessions.toByteArray(), lineage,
         ClusterSecret.NONE);
     out.accounts(accounts);
     out.leases(leases);
-    keys.forEach(out::key);
-    out.end(Optional.empty());
+ return out;
   }
 }

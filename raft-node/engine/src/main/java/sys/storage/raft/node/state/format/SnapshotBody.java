@@ -1,5 +1,6 @@
 package sys.storage.raft.node.state.format;
 
+import sys.storage.raft.node.state.lineage.EtcdSource;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -45,7 +46,7 @@ import sys.storage.raft.node.state.standby.PartialPrimarySnapshot;
  * Version 4 adds how much history is kept, and the changes of the oldest revision. Version 5 adds
  * the lineage and the partial snapshot of the primary. Version 6 adds the secret, and the lineage's
  * standbys. Version 7 ends the head with the revision of the last compaction by a client (8) and
- * the {@link RetainedHistory.Saved}, and its changes may begin before the oldest revision.
+ * the {@link RetainedHistory.Saved}, and its changes may begin before the oldest revision. Version 8 appends the lineage's {@link EtcdSource} to the head: 1 followed by its value, or 0.
  */
 public final class SnapshotBody {
 
@@ -59,6 +60,7 @@ public final class SnapshotBody {
   public static final int WITH_LINEAGE = 5;
   static final int WITH_SECRET = 6;
   static final int WITH_RETENTION = 7;
+  static final int WITH_ETCD = 8;
 
   private static final int END = 0;
   private static final int CHANGE = 1;
@@ -77,6 +79,9 @@ public final class SnapshotBody {
 
   /** Returns the body version that all members can read at a feature level. */
   public static int version(int featureLevel) {
+ if (FeatureLevel.ETCD_PRIMARY.isActiveAt(featureLevel)) {
+ return WITH_ETCD;
+}
     if (FeatureLevel.RETAINED_HISTORY.isActiveAt(featureLevel)) {
       return WITH_RETENTION;
     }
@@ -161,6 +166,12 @@ public final class SnapshotBody {
         out.writeLong(retained.dataBytes());
         retained.times().writeTo(out);
       }
+      if (version >= WITH_ETCD) {
+        out.writeBoolean(lineage.etcd().isPresent());
+        if (lineage.etcd().isPresent()) {
+          lineage.etcd().get().writeTo(out);
+        }
+      }
     }
 
     /**
@@ -184,6 +195,20 @@ public final class SnapshotBody {
         out.writeLong(lease.getKey());
         out.writeLong(lease.getValue());
       }
+    }
+
+    /** Returns how many bytes {@link #key} writes in the newest version. */
+    public static long keyBytes(int keyBytes, long valueBytes) {
+      return 1L + Integer.BYTES + keyBytes + versionBytes(valueBytes);
+    }
+
+    /** Returns how many bytes {@link #change} writes in the newest version. */
+    public static long changeBytes(int keyBytes, Optional<Long> replacedBytes) {
+      return 3L + Long.BYTES + Integer.BYTES + keyBytes + replacedBytes.map(Writer::versionBytes).orElse(0L);
+    }
+
+    private static long versionBytes(long valueBytes) {
+      return 4L * Long.BYTES + Integer.BYTES + valueBytes;
     }
 
     public void change(HistoryRecord change) throws IOException {
@@ -251,10 +276,10 @@ public final class SnapshotBody {
   private static Head readHead(DataInputStream in, HistoryLimits options, boolean withSessions)
       throws IOException {
     int version = in.readInt();
-    if (version < WITHOUT_LEASES || version > WITH_RETENTION) {
+    if (version < WITHOUT_LEASES || version > WITH_ETCD) {
       throw new IOException(
           "the snapshot's body has version %d, but this program reads versions %d to %d"
-              .formatted(version, WITHOUT_LEASES, WITH_RETENTION));
+              .formatted(version, WITHOUT_LEASES, WITH_ETCD));
     }
     long revision = in.readLong();
     ClusterSecret secret = version >= WITH_SECRET ? ClusterSecret.readFrom(in) : ClusterSecret.NONE;
@@ -278,6 +303,9 @@ public final class SnapshotBody {
         version >= WITH_RETENTION
             ? new RetainedHistory.Saved(in.readLong(), in.readLong(), RevisionTimes.readFrom(in))
             : RetainedHistory.Saved.from(oldestRevision);
+    if (version >= WITH_ETCD && in.readBoolean()) {
+      lineage = lineage.with(EtcdSource.readFrom(in));
+    }
     var reach = new HistoryCompactor.Reach(oldestRevision, oldestForAll, limits, agreed, compacted);
     return new Head(
         version, revision, sessions, firstChanged, reach, retained, lineage.with(standbys), secret);

@@ -86,7 +86,26 @@ public final class Leases implements AutoCloseable {
     journal.add(id);
   }
 
-  /** Removes a lease, which must have no keys left. */
+  /** Grants each lease that has keys but does not exist, for one second, so that its keys expire. */
+  public void grantMissing() {
+    if (keys.isEmpty()) {
+      return;
+    }
+    // The index orders the ids as unsigned numbers, so the id after the last one is NONE.
+    long id = NONE;
+    while (++id != NONE) {
+      Iterator<Map.Entry<byte[], Integer>> entries = keys.get().from(entry(id, new byte[0]), true);
+      if (!entries.hasNext()) {
+        return;
+      }
+      id = ByteBuffer.wrap(entries.next().getKey()).getLong();
+      if (!has(id)) {
+        grant(id, 1);
+      }
+    }
+  }
+
+  /** Removes a lease. Only in the copy of an etcd may the lease still have keys. */
   public void revoke(long id) {
     Long seconds = granted.remove(id);
     if (seconds != null) {

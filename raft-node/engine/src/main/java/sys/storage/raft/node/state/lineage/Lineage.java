@@ -16,6 +16,7 @@ import sys.storage.raft.client.admin.StandbyStatus.Promotion;
  *     current epoch
  * @param standbyTerm the latest term in which a standby contacted this cluster; 0 if none has done
  *     so in this epoch
+ * @param etcd present if the primary is an etcd, and during the epoch that took over from it
  */
 public record Lineage(
     EpochHistory epochs,
@@ -24,7 +25,7 @@ public record Lineage(
     long standbyTerm,
     Optional<Promotion> promotion,
     Optional<Diverged> diverged,
-    KnownStandbys standbys) {
+    KnownStandbys standbys, Optional<EtcdSource> etcd) {
 
   /** The lineage of a cluster that never was a standby and never had one. */
   public static final Lineage NONE =
@@ -35,7 +36,7 @@ public record Lineage(
           0,
           Optional.empty(),
           Optional.empty(),
-          KnownStandbys.NONE);
+          KnownStandbys.NONE, Optional.empty());
 
   public ClusterRole role() {
     return standing.role();
@@ -61,22 +62,64 @@ public record Lineage(
     return standing.acceptsWrites() && promotion.filter(it -> !it.formerFenced()).isPresent();
   }
 
+  /** Whether the data is a copy of an etcd that further revisions can extend. */
+  public boolean copiesEtcd() {
+    return etcd.isPresent()
+        && position.filter(it -> it.index() != ReplicationPosition.UNKNOWN).isPresent();
+  }
+
+  /** Whether the data is the complete copy of an etcd whose writes are stopped. */
+  public boolean isSealed() {
+    return etcd.filter(EtcdSource::sealed).isPresent();
+  }
+
+  /**
+   * Explains why this cluster must not copy from an etcd. Both revisions are in the internal numbering.
+   *
+   * @return empty if the cluster may copy from it
+   */
+  public Optional<String> refusalOfEtcd(long clusterId, long revision, long sourceRevision) {
+    if (etcd.isEmpty()) {
+      return revision == 0 && epochs.isEmpty()
+          ? Optional.empty()
+          : Optional.of("this cluster has data of its own, which is not a copy of etcd's data: create a new cluster to follow etcd");
+    }
+    if (ownsEpoch()) {
+      return Optional.of("this cluster has already taken over from etcd: promote it again. To go back to etcd, use raft-node export");
+    }
+    if (etcd.get().clusterId() != clusterId) {
+      return Optional.of(
+          "the etcd at the endpoints has the cluster ID %x, but this cluster is a copy of %x: check the endpoints, or create a new cluster to follow it"
+              .formatted(clusterId, etcd.get().clusterId()));
+    }
+    if (sourceRevision < revision) {
+      return Optional.of(
+          "etcd's revision went back, and is %d behind this cluster's: if etcd was restored, create a new cluster to follow it"
+              .formatted(revision - sourceRevision));
+    }
+    return Optional.empty();
+  }
+
+  public Lineage with(EtcdSource next) {
+    return new Lineage(epochs, standing, position, standbyTerm, promotion, diverged, standbys, Optional.of(next));
+  }
+
   public Lineage with(ClusterRoleState next) {
-    return new Lineage(epochs, next, position, standbyTerm, promotion, diverged, standbys);
+    return new Lineage(epochs, next, position, standbyTerm, promotion, diverged, standbys, etcd);
   }
 
   public Lineage with(Promotion next) {
     return new Lineage(
-        epochs, standing, position, standbyTerm, Optional.of(next), diverged, standbys);
+        epochs, standing, position, standbyTerm, Optional.of(next), diverged, standbys, etcd);
   }
 
   public Lineage with(Diverged next) {
     return new Lineage(
-        epochs, standing, position, standbyTerm, promotion, Optional.of(next), standbys);
+        epochs, standing, position, standbyTerm, promotion, Optional.of(next), standbys, etcd);
   }
 
   public Lineage with(KnownStandbys next) {
-    return new Lineage(epochs, standing, position, standbyTerm, promotion, diverged, next);
+    return new Lineage(epochs, standing, position, standbyTerm, promotion, diverged, next, etcd);
   }
 
   /**
@@ -90,7 +133,7 @@ public record Lineage(
 
   /** Records that a standby has contacted this cluster. */
   public Lineage seenIn(long term) {
-    return new Lineage(epochs, standing, position, term, promotion, diverged, standbys);
+    return new Lineage(epochs, standing, position, term, promotion, diverged, standbys, etcd);
   }
 
   /** The lineage of a cluster that has copied another cluster's log up to a position. */
@@ -102,7 +145,7 @@ public record Lineage(
         0,
         Optional.empty(),
         diverged,
-        KnownStandbys.NONE);
+        KnownStandbys.NONE, Optional.empty());
   }
 
   /** The lineage of a primary that has just started an epoch. */
@@ -114,11 +157,11 @@ public record Lineage(
         0,
         Optional.empty(),
         diverged,
-        KnownStandbys.NONE);
+        KnownStandbys.NONE, Optional.empty());
   }
 
   /**
-   * Writes the fields in order, without the standbys. An optional field is 1 followed by its value,
+   * Writes the fields in order, without the standbys and the etcd. An optional field is 1 followed by its value,
    * or 0 if empty.
    */
   public void writeTo(DataOutput out) throws IOException {
@@ -155,6 +198,6 @@ public record Lineage(
         in.readBoolean()
             ? Optional.of(new Diverged(in.readLong(), in.readLong()))
             : Optional.empty(),
-        KnownStandbys.NONE);
+        KnownStandbys.NONE, Optional.empty());
   }
 }

@@ -7,7 +7,7 @@ import java.io.IOException;
 /**
  * How far a standby has copied the log of the epoch's owner.
  *
- * @param index the last copied entry, or {@link #UNKNOWN}
+ * @param index the last copied entry, or {@link #UNKNOWN}. An etcd shows no entries, so its revisions count instead
  * @param owner the owner's role state at that entry
  * @param clockMillis the time at that entry on the clock that is used to expire client sessions
  * @param currentAtMillis the standby has every write from before this time, in milliseconds since

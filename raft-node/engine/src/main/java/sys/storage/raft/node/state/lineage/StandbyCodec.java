@@ -12,6 +12,11 @@ import java.util.List;
 import java.util.UUID;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.state.lineage.StandbyCommand.Copy;
+import sys.storage.raft.node.state.lineage.StandbyCommand.CopyEtcd;
+import sys.storage.raft.node.state.lineage.StandbyCommand.CopyEtcdParts;
+import sys.storage.raft.node.state.lineage.StandbyCommand.SealEtcd;
+import sys.storage.raft.node.state.lineage.StandbyCommand.UnsealEtcd;
+import sys.storage.raft.node.state.lineage.StandbyCommand.TakeOverEtcd;
 import sys.storage.raft.node.state.lineage.StandbyCommand.EnterEpoch;
 import sys.storage.raft.node.state.lineage.StandbyCommand.Follow;
 import sys.storage.raft.node.state.lineage.StandbyCommand.FormerFenced;
@@ -42,6 +47,11 @@ public final class StandbyCodec {
   private static final int LOAD_PART = 9;
   private static final int LOAD_END = 10;
   private static final int STANDBY_CALLED = 11;
+  private static final int COPY_ETCD = 12;
+  private static final int COPY_ETCD_PARTS = 13;
+  private static final int SEAL_ETCD = 14;
+  private static final int UNSEAL_ETCD = 15;
+  private static final int TAKE_OVER_ETCD = 16;
 
   /**
    * The limit for a decoded length, so that a corrupt length cannot exhaust the heap. It is larger
@@ -68,7 +78,7 @@ public final class StandbyCodec {
 
   /** Whether a standby command carries keys and values, and therefore needs free space. */
   public static boolean writesValues(byte[] command) {
-    return command[1] == COPY || command[1] == LOAD_PART;
+    return command[1] == COPY || command[1] == LOAD_PART || command[1] == COPY_ETCD;
   }
 
   /** The reply to a client's command that reached the log after the cluster became read-only. */
@@ -156,6 +166,40 @@ public final class StandbyCodec {
         out.writeLong(index);
         out.writeLong(logTimeMillis);
       }
+      case StandbyCommand.OfEtcd ofEtcd -> writeOfEtcd(ofEtcd, out);
+    }
+  }
+
+  private static void writeOfEtcd(StandbyCommand.OfEtcd command, DataOutput out) throws IOException {
+    switch (command) {
+      case CopyEtcd(long version, long currentAtMillis, byte[] batch) -> {
+        out.writeByte(COPY_ETCD);
+        out.writeLong(version);
+        out.writeLong(currentAtMillis);
+        writeBlock(batch, out);
+      }
+      case CopyEtcdParts(long version, long currentAtMillis, UUID load, long bytes) -> {
+        out.writeByte(COPY_ETCD_PARTS);
+        out.writeLong(version);
+        out.writeLong(currentAtMillis);
+        Uuids.write(load, out);
+        out.writeLong(bytes);
+      }
+      case SealEtcd(long roleVersion, long version, List<String> memberUrls) -> {
+        out.writeByte(SEAL_ETCD);
+        out.writeLong(roleVersion);
+        out.writeLong(version);
+        EtcdSource.writeUrls(memberUrls, out);
+      }
+      case UnsealEtcd(long version) -> {
+        out.writeByte(UNSEAL_ETCD);
+        out.writeLong(version);
+      }
+      case TakeOverEtcd(long version, UUID epoch) -> {
+        out.writeByte(TAKE_OVER_ETCD);
+        out.writeLong(version);
+        Uuids.write(epoch, out);
+      }
     }
   }
 
@@ -183,6 +227,11 @@ public final class StandbyCodec {
       case ENTER_EPOCH -> new EnterEpoch(EpochHistory.readFrom(in));
       case LOAD_PART -> new LoadPart(Uuids.read(in), in.readLong(), readBlock(in));
       case LOAD_END -> new LoadEnd(Uuids.read(in), in.readLong(), in.readLong(), in.readLong());
+      case COPY_ETCD -> new CopyEtcd(in.readLong(), in.readLong(), readBlock(in));
+      case COPY_ETCD_PARTS -> new CopyEtcdParts(in.readLong(), in.readLong(), Uuids.read(in), in.readLong());
+      case SEAL_ETCD -> new SealEtcd(in.readLong(), in.readLong(), EtcdSource.readUrls(in));
+      case UNSEAL_ETCD -> new UnsealEtcd(in.readLong());
+      case TAKE_OVER_ETCD -> new TakeOverEtcd(in.readLong(), Uuids.read(in));
       default -> throw new IOException("unknown standby command " + kind);
     };
   }

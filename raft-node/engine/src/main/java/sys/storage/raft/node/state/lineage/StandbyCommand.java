@@ -102,4 +102,41 @@ public sealed interface StandbyCommand {
    * @param logTimeMillis the primary's log time at that index
    */
   record LoadEnd(UUID load, long bytes, long index, long logTimeMillis) implements Copying {}
+
+  /** A command of a standby whose primary is an etcd. Requires {@link FeatureLevel#ETCD_PRIMARY}. */
+  sealed interface OfEtcd extends StandbyCommand {
+
+    /** The {@link EtcdSource#version} that the leader saw before it asked etcd. */
+    long version();
+  }
+
+  /**
+   * Executes revisions of etcd, and changes of its leases.
+   *
+   * @param currentAtMillis see {@link ReplicationPosition#currentAtMillis}
+   * @param batch an encoded {@code EtcdBatch}
+   */
+  @SuppressWarnings("ArrayRecordComponent") // The array is neither compared nor copied.
+  record CopyEtcd(long version, long currentAtMillis, byte[] batch) implements OfEtcd {}
+
+  /** Like {@link CopyEtcd}, for a batch so large that {@link LoadPart}s have delivered it. */
+  record CopyEtcdParts(long version, long currentAtMillis, UUID load, long bytes) implements OfEtcd {}
+
+  /** Records during a promotion that etcd's writes are stopped, and that the copy is complete. */
+  record SealEtcd(long roleVersion, long version, List<String> memberUrls) implements OfEtcd {
+
+    public SealEtcd {
+      memberUrls = List.copyOf(memberUrls);
+    }
+  }
+
+  /** Records that etcd may have changed since {@link SealEtcd}. */
+  record UnsealEtcd(long version) implements OfEtcd {}
+
+  /**
+   * Makes the standby the primary, provided that its copy is still sealed. {@link TakeOver} forces the promotion.
+   *
+   * @param epoch a new id for the epoch
+   */
+  record TakeOverEtcd(long version, UUID epoch) implements OfEtcd {}
 }

@@ -14,7 +14,7 @@ import sys.storage.raft.node.state.lineage.StandbyCommand.LoadPart;
 /**
  * The parts of the primary's snapshot that a standby has received so far. They belong to the
  * replicated state, but are stored separately from the standby's old data, which the standby keeps
- * until the snapshot is complete. Not thread-safe.
+ * until the snapshot is complete. A large {@link EtcdBatch} arrives in the same way. Not thread-safe.
  */
 public final class PartialPrimarySnapshot implements AutoCloseable {
 
@@ -53,8 +53,8 @@ public final class PartialPrimarySnapshot implements AutoCloseable {
   }
 
   /** Returns the whole snapshot, or nothing if a part is missing. */
-  public Optional<Parts> completedBy(LoadEnd end) {
-    return parts.filter(_ -> matches(end.load(), end.bytes()));
+  public Optional<Parts> completed(UUID load, long bytes) {
+    return parts.filter(_ -> matches(load, bytes));
   }
 
   private boolean matches(UUID load, long bytes) {

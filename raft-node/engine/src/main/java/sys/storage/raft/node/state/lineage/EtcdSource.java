@@ -1,0 +1,64 @@
+package sys.storage.raft.node.state.lineage;
+
+import java.io.DataInput;
+import java.util.List;
+import java.util.ArrayList;
+import java.io.IOException;
+import java.io.DataOutput;
+/**
+ * The etcd from which a cluster copies its data, or from which it has taken over.
+ *
+ * @param clusterId etcd's cluster ID
+ * @param version increases with each command that changes the copy or the seal. A command names the version that the leader saw before it asked etcd, so a deposed leader's findings have no effect
+ * @param sealed whether etcd's writes are stopped, and the copy is complete. A sealed copy does not change
+ * @param memberUrls the client URLs that etcd's members advertised at the latest seal
+ */
+public record EtcdSource(long clusterId, long version, boolean sealed, List<String> memberUrls) {
+
+  public EtcdSource {
+    memberUrls = List.copyOf(memberUrls);
+  }
+
+  /** Returns the source that a converted snapshot names. */
+  public static EtcdSource of(long clusterId) {
+    return new EtcdSource(clusterId, 0, false, List.of());
+  }
+
+  /** Returns the next version, which is not sealed. */
+  public EtcdSource next() {
+    return new EtcdSource(clusterId, version + 1, false, memberUrls);
+  }
+
+  /** Returns the next version, which is sealed. */
+  public EtcdSource seal(List<String> urls) {
+    return new EtcdSource(clusterId, version + 1, true, urls);
+  }
+
+  /** Writes the fields in order. */
+  public void writeTo(DataOutput out) throws IOException {
+    out.writeLong(clusterId);
+    out.writeLong(version);
+    out.writeBoolean(sealed);
+    writeUrls(memberUrls, out);
+  }
+
+  /** Reads what {@link #writeTo} wrote. */
+  public static EtcdSource readFrom(DataInput in) throws IOException {
+    return new EtcdSource(in.readLong(), in.readLong(), in.readBoolean(), readUrls(in));
+  }
+
+  static void writeUrls(List<String> urls, DataOutput out) throws IOException {
+    out.writeInt(urls.size());
+    for (String url : urls) {
+      out.writeUTF(url);
+    }
+  }
+
+  static List<String> readUrls(DataInput in) throws IOException {
+    var urls = new ArrayList<String>();
+    for (int left = in.readInt(); left > 0; left--) {
+      urls.add(in.readUTF());
+    }
+    return urls;
+  }
+}
