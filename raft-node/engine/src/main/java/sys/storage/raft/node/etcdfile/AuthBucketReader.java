@@ -15,6 +15,7 @@ import sys.storage.raft.etcd.api.Permission;
 import sys.storage.raft.etcd.api.Role;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.User;
+import sys.storage.raft.node.state.standby.DataTooLarge;
 
 /**
  * Reads the users and roles of an etcd database. The password hashes are imported too, so the
@@ -56,8 +57,8 @@ final class AuthBucketReader {
     var accounts = new Accounts(enabled, revision, ByteString.copyFrom(tokenKey), users, roles);
     int bytes = accounts.encode().length;
     if (bytes > Accounts.MAX_BYTES) {
-      throw new IOException(
-          "the %d users and %d roles in the etcd snapshot take %d bytes, but this store allows %d in total: delete some in etcd, and save another snapshot"
+      throw new DataTooLarge(
+          "the %d users and %d roles in the etcd snapshot take %d bytes, but this store allows %d in total: delete some in etcd"
               .formatted(users.size(), roles.size(), bytes, Accounts.MAX_BYTES));
     }
     return accounts;

@@ -140,9 +140,9 @@ final class BoltFile implements Closeable {
     }
   }
 
-  /** Rereads an element that was visited before, given its offset in the file. */
-  BoltEntry entry(long at) throws IOException {
-    return BoltEntry.at(file, at);
+  /** Rereads the value of an element that was visited before, given its place in the file. */
+  InputStream stream(long at, long bytes) {
+    return file.stream(at, bytes);
   }
 
   /** Returns the element's key, decoded as UTF-8. */

@@ -21,6 +21,8 @@ import sys.storage.raft.node.snapshot.ProgressListener;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.format.ImportedState;
+import sys.storage.raft.node.state.history.HistoryRecord;
+import sys.storage.raft.node.state.standby.DataTooLarge;
 
 /**
  * Reads the data of etcd 3.4 or later. The file is either written by {@code etcdctl snapshot save}
@@ -38,6 +40,7 @@ public final class EtcdFile implements Closeable {
   private final SortedMap<Long, Long> leases = new TreeMap<>();
   private final List<String> memberNames = new ArrayList<>();
   private long revision;
+  private long compactedRevision = EtcdRevisions.FIRST;
   private boolean foundCorrupt;
 
   private EtcdFile(BoltFile file, LatestKeyVersionIndex keys, Accounts accounts) {
@@ -58,6 +61,15 @@ public final class EtcdFile implements Closeable {
    * @throws IOException when the file is damaged, or its data exceeds the limits of this store
    */
   public static EtcdFile open(Path path, ProgressListener progress) throws IOException {
+    try {
+      return open(path, 0, progress);
+    } catch (DataTooLarge e) {
+      throw new IOException(e.getMessage() + ", and save another snapshot", e);
+    }
+  }
+
+  /** Also indexes as much history as a member can keep in {@code historyBytes}. */
+  static EtcdFile open(Path path, long historyBytes, ProgressListener progress) throws IOException {
     if (EtcdctlSnapshotFormat.hasHash(path)) {
       EtcdctlSnapshotFormat.checkHash(path, progress);
     } else if (Files.size(path) % LEAST_PAGE_BYTES != 0) {
@@ -69,7 +81,8 @@ public final class EtcdFile implements Closeable {
         throw new IOException(path + " is a bbolt file, but not an etcd database: it has no keys");
       }
       Accounts accounts = AuthBucketReader.read(file);
-      var opened = new EtcdFile(file, LatestKeyVersionIndex.read(file, progress), accounts);
+      var opened =
+          new EtcdFile(file, LatestKeyVersionIndex.read(file, historyBytes, progress), accounts);
       try {
         file.forEach("lease", opened::lease);
         file.forEach("meta", opened::setting);
@@ -110,7 +123,9 @@ public final class EtcdFile implements Closeable {
     if (name.equals("finishedCompactRev") || name.equals("scheduledCompactRev")) {
       byte[] compacted = file.value(entry).readNBytes(Long.BYTES);
       if (compacted.length == Long.BYTES) {
-        revision = Math.max(revision, ByteBuffer.wrap(compacted).getLong());
+        compactedRevision = Math.max(compactedRevision, ByteBuffer.wrap(compacted).getLong());
+        revision = Math.max(revision, compactedRevision);
+        keys.changes().forgetUpTo(EtcdRevisions.fromEtcd(compactedRevision));
       }
     }
   }
@@ -140,6 +155,20 @@ public final class EtcdFile implements Closeable {
   /** Returns the newest revision, in etcd's numbering. */
   public long revision() {
     return revision;
+  }
+
+  /** Returns the revision of the last compaction, in etcd's numbering. */
+  long compactedRevision() {
+    return compactedRevision;
+  }
+
+  LatestKeyVersionIndex index() {
+    return keys;
+  }
+
+  /** See {@link RecentChangeIndex#takeFirst}. */
+  HistoryRecord takeFirstChange() throws IOException {
+    return keys.changes().takeFirst(file);
   }
 
   /** Returns the number of keys. */

@@ -1,13 +1,12 @@
 package sys.storage.raft.node.etcdfile;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.TextFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,7 +17,10 @@ import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Value;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.format.ImportedState;
+import sys.storage.raft.node.state.format.SnapshotBody;
+import sys.storage.raft.node.state.offheap.ByteRing;
 import sys.storage.raft.node.state.offheap.KeyTree;
+import sys.storage.raft.node.state.standby.DataTooLarge;
 
 /**
  * The newest version of each key in an etcd database. The file stores all versions in revision
@@ -43,34 +45,37 @@ final class LatestKeyVersionIndex implements ImportedState.Keys, AutoCloseable {
   private static final long MOST_REVISION = Long.MAX_VALUE / 2;
 
   private static final int NAMED = 5;
-  private static final int NAMED_CHARACTERS = 200;
 
   private final BoltFile file;
   private final ProgressListener progress;
   private final KeyTree numbers = new KeyTree();
 
-  /** The file offset of each key's newest version, indexed by the key's number. */
-  private long[] places = new long[1024];
+  /** The {@link VersionLocation} of each key's newest version, indexed by the key's number. */
+  private final ByteRing locations = new ByteRing();
 
-  private int used;
+  private final RecentChangeIndex changes;
+  private long bodyBytes;
   private long size;
   private long revision = EtcdRevisions.FIRST;
 
   /** The keys that exceed this store's size limits, each with a description for the error. */
   private final SortedMap<byte[], String> tooLarge = new TreeMap<>(Arrays::compareUnsigned);
 
-  private LatestKeyVersionIndex(BoltFile file, ProgressListener progress) {
+  private LatestKeyVersionIndex(BoltFile file, long historyBytes, ProgressListener progress) {
     this.file = file;
     this.progress = progress;
+    this.changes = new RecentChangeIndex(historyBytes);
   }
 
   /**
    * Scans all versions of all keys.
    *
+   * @param historyBytes the memory that the {@link #changes} may take in a member
    * @throws IOException when the file is damaged, or a key or its value is too large for this store
    */
-  static LatestKeyVersionIndex read(BoltFile file, ProgressListener progress) throws IOException {
-    var keys = new LatestKeyVersionIndex(file, progress);
+  static LatestKeyVersionIndex read(BoltFile file, long historyBytes, ProgressListener progress)
+      throws IOException {
+    var keys = new LatestKeyVersionIndex(file, historyBytes, progress);
     try {
       file.forEach(BUCKET, keys::add);
       keys.requireThatAllFit();
@@ -91,6 +96,16 @@ final class LatestKeyVersionIndex implements ImportedState.Keys, AutoCloseable {
     return revision;
   }
 
+  /** Returns the size of the keys in a snapshot. */
+  long bodyBytes() {
+    return bodyBytes;
+  }
+
+  /** Returns the changes that led to the newest versions. */
+  RecentChangeIndex changes() {
+    return changes;
+  }
+
   private void add(BoltEntry entry) throws IOException {
     progress.at("reading the keys", file.pagesRead(), file.pages());
     byte[] name = file.key(entry);
@@ -104,65 +119,71 @@ final class LatestKeyVersionIndex implements ImportedState.Keys, AutoCloseable {
     }
     MvccKeyRecord found = version(entry);
     if (found.key().length == 0) {
+      changes.forgetUpTo(EtcdRevisions.fromEtcd(revision));
       return; // A placeholder for revisions that etcdutl skipped when it restored a snapshot.
     }
     tooLarge.remove(found.key());
-    OptionalInt number = numbers.get(found.key());
+    if (!deletes) {
+      check(found, entry);
+    }
+    index(
+        found.key(),
+        deletes,
+        new VersionLocation(entry.valueAt(), entry.valueBytes(), found.valueBytes()));
+  }
+
+  private void index(byte[] key, boolean deletes, VersionLocation location) {
+    OptionalInt number = deletes ? numbers.remove(key) : numbers.get(key);
+    Optional<VersionLocation> replaced =
+        number.isPresent() ? Optional.of(locationOf(number.getAsInt())) : Optional.empty();
+    changes.add(EtcdRevisions.fromEtcd(revision), key.length, deletes, location, replaced);
+    if (replaced.isPresent()) {
+      size--;
+      bodyBytes -= SnapshotBody.Writer.keyBytes(key.length, replaced.get().valueBytes());
+    }
     if (deletes) {
-      size -= numbers.remove(found.key()).isPresent() ? 1 : 0;
       return;
     }
+    size++;
+    bodyBytes += SnapshotBody.Writer.keyBytes(key.length, location.valueBytes());
+    if (number.isPresent()) {
+      locations.overwrite((long) number.getAsInt() * VersionLocation.BYTES, location.encode());
+    } else {
+      numbers.put(key, Math.toIntExact(locations.end() / VersionLocation.BYTES));
+      locations.append(location.encode(), VersionLocation.BYTES);
+    }
+  }
+
+  private VersionLocation locationOf(int number) {
+    return VersionLocation.decode(locations, (long) number * VersionLocation.BYTES);
+  }
+
+  private void check(MvccKeyRecord found, BoltEntry entry) throws IOException {
     if (found.modRevision() != revision
         || found.createRevision() < EtcdRevisions.FIRST
         || found.createRevision() > revision
         || found.version() < 1) {
       throw file.damaged(
           entry.valueAt(),
-          "the revisions of %s contradict each other".formatted(text(found.key())));
+          "the revisions of %s contradict each other".formatted(DataTooLarge.name(found.key())));
     }
-    if (found.key().length > Key.MAX_BYTES || found.valueBytes() > Value.MAX_BYTES) {
-      tooLarge.put(
-          found.key(),
-          "%s (key: %d bytes, value: %d bytes)"
-              .formatted(text(found.key()), found.key().length, found.valueBytes()));
+    if (!DataTooLarge.fits(found.key().length, found.valueBytes())) {
+      tooLarge.put(found.key(), DataTooLarge.describe(found.key(), found.valueBytes()));
     }
-    place(number.orElseGet(() -> number(found.key())), entry.at());
   }
 
   private MvccKeyRecord version(BoltEntry entry) throws IOException {
     try {
       return MvccKeyRecord.read(file.value(entry));
     } catch (InvalidProtocolBufferException malformed) {
-      throw malformed(entry);
+      throw file.damaged(entry.valueAt(), "a key-value record cannot be decoded");
     }
-  }
-
-  private IOException malformed(BoltEntry entry) {
-    return file.damaged(entry.valueAt(), "a key-value record cannot be decoded");
-  }
-
-  private int number(byte[] key) {
-    numbers.put(key, used);
-    size++;
-    return used++;
-  }
-
-  private void place(int number, long at) {
-    if (number >= places.length) {
-      places = Arrays.copyOf(places, 2 * places.length);
-    }
-    places[number] = at;
-  }
-
-  private static String text(byte[] key) {
-    String whole = TextFormat.escapeBytes(ByteString.copyFrom(key));
-    return whole.length() <= NAMED_CHARACTERS ? whole : whole.substring(0, NAMED_CHARACTERS) + "…";
   }
 
   private void requireThatAllFit() throws IOException {
     if (!tooLarge.isEmpty()) {
-      throw new IOException(
-          "%d keys in the etcd snapshot are too large for this store, which allows %d bytes per key and %d per value: %s. Delete or shrink them in etcd, and save another snapshot"
+      throw new DataTooLarge(
+          "%d keys in the etcd snapshot are too large for this store, which allows %d bytes per key and %d per value: %s. Delete or shrink them in etcd"
               .formatted(
                   tooLarge.size(),
                   Key.MAX_BYTES,
@@ -175,36 +196,34 @@ final class LatestKeyVersionIndex implements ImportedState.Keys, AutoCloseable {
   @Override
   public void forEach(ImportedState.Sink sink) throws IOException {
     long done = 0;
-    Iterator<Map.Entry<byte[], Integer>> inOrder = numbers.from(new byte[0], true);
-    while (inOrder.hasNext()) {
-      Map.Entry<byte[], Integer> next = inOrder.next();
-      BoltEntry entry = file.entry(places[next.getValue()]);
-      try {
-        sink.add(keyValue(entry, next.getKey()));
-      } catch (InvalidProtocolBufferException malformed) {
-        throw malformed(entry);
-      }
+    for (Cursor cursor = cursor(); cursor.hasNext(); ) {
+      sink.add(cursor.next());
       progress.at("writing the keys", ++done, size);
     }
   }
 
-  private KeyValue keyValue(BoltEntry entry, byte[] key) throws IOException {
-    var found = sys.storage.raft.etcd.api.KeyValue.parseFrom(file.value(entry));
-    if (!found.getKey().equals(ByteString.copyFrom(key))) {
-      throw file.damaged(
-          entry.valueAt(), "the key at this position changed while the file was being read");
+  Cursor cursor() {
+    return new Cursor();
+  }
+
+  /** Reads the keys from the file, in ascending order. */
+  final class Cursor {
+    private final Iterator<Map.Entry<byte[], Integer>> inOrder = numbers.from(new byte[0], true);
+
+    boolean hasNext() {
+      return inOrder.hasNext();
     }
-    return new KeyValue(
-        Key.of(key),
-        Value.of(found.getValue().toByteArray()),
-        EtcdRevisions.fromEtcd(found.getCreateRevision()),
-        EtcdRevisions.fromEtcd(found.getModRevision()),
-        found.getVersion(),
-        found.getLease());
+
+    KeyValue next() throws IOException {
+      Map.Entry<byte[], Integer> next = inOrder.next();
+      return locationOf(next.getValue()).read(file, next.getKey());
+    }
   }
 
   @Override
   public void close() {
     numbers.close();
+    locations.close();
+    changes.close();
   }
 }

@@ -1,6 +1,5 @@
 package sys.storage.raft.node.state.execution;
 
-import sys.storage.raft.node.state.lineage.EtcdSource;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.Optional;
@@ -13,6 +12,7 @@ import sys.storage.raft.node.state.lineage.ClusterRole;
 import sys.storage.raft.node.state.lineage.ClusterRoleState;
 import sys.storage.raft.node.state.lineage.Epoch;
 import sys.storage.raft.node.state.lineage.EpochHistory;
+import sys.storage.raft.node.state.lineage.EtcdSource;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.ReplicationPosition;
 import sys.storage.raft.node.state.lineage.StandbyCodec;
@@ -129,7 +129,7 @@ public final class EntryExecutor implements AutoCloseable {
       var lost =
           new ReplicationPosition(
               ReplicationPosition.UNKNOWN, ClusterRoleState.primary(0), copiedClockAt(entry), 0);
- Lineage reset = lineage.copying(lineage.epochs(), lost);
+      Lineage reset = lineage.copying(lineage.epochs(), lost);
       lineage = lineage.ownsEpoch() ? reset : unsealed(reset);
     }
   }
@@ -176,7 +176,8 @@ public final class EntryExecutor implements AutoCloseable {
               : lineage;
       case StandbyCommand.Copying copying ->
           standing.role().copies() ? copies.execute(copying, lineage) : lineage;
-      case StandbyCommand.OfEtcd ofEtcd -> lineage.copiesEtcd() ? afterEtcd(ofEtcd, entry) : lineage;
+      case StandbyCommand.OfEtcd ofEtcd ->
+          lineage.copiesEtcd() ? afterEtcd(ofEtcd, entry) : lineage;
     };
   }
 
@@ -194,12 +195,14 @@ public final class EntryExecutor implements AutoCloseable {
       case StandbyCommand.CopyEtcd copy -> etcdCopies.copy(copy, lineage, clockAt(entry));
       case StandbyCommand.CopyEtcdParts copy -> etcdCopies.copy(copy, lineage, clockAt(entry));
       case StandbyCommand.SealEtcd seal ->
-          lineage.role() == ClusterRole.PROMOTING && seal.roleVersion() == lineage.standing().version()
+          lineage.role() == ClusterRole.PROMOTING
+                  && seal.roleVersion() == lineage.standing().version()
               ? lineage.with(source.seal(seal.memberUrls()))
               : lineage;
-      case StandbyCommand.UnsealEtcd _ -> unsealed(lineage);
       case StandbyCommand.TakeOverEtcd takeOver ->
-          source.sealed() ? takeOverFromEtcd(takeOver.epoch(), data.keyspace().revision(), entry) : lineage;
+          source.sealed()
+              ? takeOverFromEtcd(takeOver.epoch(), data.keyspace().revision(), entry)
+              : lineage;
     };
   }
 
@@ -217,7 +220,16 @@ public final class EntryExecutor implements AutoCloseable {
   private Lineage startEpoch(long number, UUID id, boolean lossless, long revision, Entry entry) {
     long version = lineage.standing().version() + 1;
     long clock = copiedClockAt(entry);
-    var next = new Epoch(number, id, lossless, revision, entry.index(), version, clock, clock - entry.logTimeMillis());
+    var next =
+        new Epoch(
+            number,
+            id,
+            lossless,
+            revision,
+            entry.index(),
+            version,
+            clock,
+            clock - entry.logTimeMillis());
     return lineage.owning(lineage.epochs().then(next), version);
   }
 
@@ -230,7 +242,8 @@ public final class EntryExecutor implements AutoCloseable {
           ? resumed
           : resumed.with(new Promotion(revision, true, true));
     }
-    boolean lossless = lineage.isSealed() || lineage.successor().equals(Optional.of(takeOver.cluster()));
+    boolean lossless =
+        lineage.isSealed() || lineage.successor().equals(Optional.of(takeOver.cluster()));
     if (!lossless) {
       data.skipRevisions(takeOver.wallNanos());
     }

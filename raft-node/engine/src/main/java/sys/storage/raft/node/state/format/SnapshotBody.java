@@ -1,6 +1,5 @@
 package sys.storage.raft.node.state.format;
 
-import sys.storage.raft.node.state.lineage.EtcdSource;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -26,6 +25,7 @@ import sys.storage.raft.node.state.keyspace.HistoryCompactor;
 import sys.storage.raft.node.state.keyspace.KeyRecordStore;
 import sys.storage.raft.node.state.keyspace.Keyspace;
 import sys.storage.raft.node.state.keyspace.Leases;
+import sys.storage.raft.node.state.lineage.EtcdSource;
 import sys.storage.raft.node.state.lineage.KnownStandbys;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.settings.ClusterSecret;
@@ -46,7 +46,8 @@ import sys.storage.raft.node.state.standby.PartialPrimarySnapshot;
  * Version 4 adds how much history is kept, and the changes of the oldest revision. Version 5 adds
  * the lineage and the partial snapshot of the primary. Version 6 adds the secret, and the lineage's
  * standbys. Version 7 ends the head with the revision of the last compaction by a client (8) and
- * the {@link RetainedHistory.Saved}, and its changes may begin before the oldest revision. Version 8 appends the lineage's {@link EtcdSource} to the head: 1 followed by its value, or 0.
+ * the {@link RetainedHistory.Saved}, and its changes may begin before the oldest revision. Version
+ * 8 appends the lineage's {@link EtcdSource} to the head: 1 followed by its value, or 0.
  */
 public final class SnapshotBody {
 
@@ -79,9 +80,9 @@ public final class SnapshotBody {
 
   /** Returns the body version that all members can read at a feature level. */
   public static int version(int featureLevel) {
- if (FeatureLevel.ETCD_PRIMARY.isActiveAt(featureLevel)) {
- return WITH_ETCD;
-}
+    if (FeatureLevel.ETCD_PRIMARY.isActiveAt(featureLevel)) {
+      return WITH_ETCD;
+    }
     if (FeatureLevel.RETAINED_HISTORY.isActiveAt(featureLevel)) {
       return WITH_RETENTION;
     }
@@ -118,6 +119,10 @@ public final class SnapshotBody {
 
   /** Writes a body, part by part. */
   public static final class Writer {
+
+    /** How many bytes {@link #end} writes in the newest version, without a partial snapshot. */
+    public static final int END_BYTES = 2;
+
     private final DataOutputStream out;
     private final int version;
 
@@ -204,7 +209,11 @@ public final class SnapshotBody {
 
     /** Returns how many bytes {@link #change} writes in the newest version. */
     public static long changeBytes(int keyBytes, Optional<Long> replacedBytes) {
-      return 3L + Long.BYTES + Integer.BYTES + keyBytes + replacedBytes.map(Writer::versionBytes).orElse(0L);
+      return 3L
+          + Long.BYTES
+          + Integer.BYTES
+          + keyBytes
+          + replacedBytes.map(Writer::versionBytes).orElse(0L);
     }
 
     private static long versionBytes(long valueBytes) {

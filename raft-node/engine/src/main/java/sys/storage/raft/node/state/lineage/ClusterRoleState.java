@@ -35,7 +35,7 @@ public record ClusterRoleState(ClusterRole role, long version, Optional<UUID> su
     return new ClusterRoleState(role, version, Optional.empty());
   }
 
-  /** Returns the state after a role change that the operator requested. */
+  /** Returns the state after a role change. */
   public ClusterRoleState after(StandbyCommand.RoleChange change) {
     if (change.roleVersion() != version) {
       return this;
@@ -45,6 +45,7 @@ public record ClusterRoleState(ClusterRole role, long version, Optional<UUID> su
           role == ClusterRole.STANDBY ? this : become(ClusterRole.STANDBY);
       case StandbyCommand.Promote _ ->
           role == ClusterRole.STANDBY ? become(ClusterRole.PROMOTING) : this;
+      case StandbyCommand.RestartSwitch _ -> role == ClusterRole.PROMOTING ? become(role) : this;
     };
   }
 

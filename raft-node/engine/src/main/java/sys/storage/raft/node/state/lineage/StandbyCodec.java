@@ -14,9 +14,6 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.state.lineage.StandbyCommand.Copy;
 import sys.storage.raft.node.state.lineage.StandbyCommand.CopyEtcd;
 import sys.storage.raft.node.state.lineage.StandbyCommand.CopyEtcdParts;
-import sys.storage.raft.node.state.lineage.StandbyCommand.SealEtcd;
-import sys.storage.raft.node.state.lineage.StandbyCommand.UnsealEtcd;
-import sys.storage.raft.node.state.lineage.StandbyCommand.TakeOverEtcd;
 import sys.storage.raft.node.state.lineage.StandbyCommand.EnterEpoch;
 import sys.storage.raft.node.state.lineage.StandbyCommand.Follow;
 import sys.storage.raft.node.state.lineage.StandbyCommand.FormerFenced;
@@ -24,9 +21,12 @@ import sys.storage.raft.node.state.lineage.StandbyCommand.HandOver;
 import sys.storage.raft.node.state.lineage.StandbyCommand.LoadEnd;
 import sys.storage.raft.node.state.lineage.StandbyCommand.LoadPart;
 import sys.storage.raft.node.state.lineage.StandbyCommand.Promote;
+import sys.storage.raft.node.state.lineage.StandbyCommand.RestartSwitch;
+import sys.storage.raft.node.state.lineage.StandbyCommand.SealEtcd;
 import sys.storage.raft.node.state.lineage.StandbyCommand.StandbyCalled;
 import sys.storage.raft.node.state.lineage.StandbyCommand.StandbySeen;
 import sys.storage.raft.node.state.lineage.StandbyCommand.TakeOver;
+import sys.storage.raft.node.state.lineage.StandbyCommand.TakeOverEtcd;
 
 /**
  * The binary form of a {@link StandbyCommand}: the version byte 4, a byte for the kind, and the
@@ -50,7 +50,7 @@ public final class StandbyCodec {
   private static final int COPY_ETCD = 12;
   private static final int COPY_ETCD_PARTS = 13;
   private static final int SEAL_ETCD = 14;
-  private static final int UNSEAL_ETCD = 15;
+  private static final int RESTART_SWITCH = 15;
   private static final int TAKE_OVER_ETCD = 16;
 
   /**
@@ -166,11 +166,16 @@ public final class StandbyCodec {
         out.writeLong(index);
         out.writeLong(logTimeMillis);
       }
+      case RestartSwitch(long roleVersion) -> {
+        out.writeByte(RESTART_SWITCH);
+        out.writeLong(roleVersion);
+      }
       case StandbyCommand.OfEtcd ofEtcd -> writeOfEtcd(ofEtcd, out);
     }
   }
 
-  private static void writeOfEtcd(StandbyCommand.OfEtcd command, DataOutput out) throws IOException {
+  private static void writeOfEtcd(StandbyCommand.OfEtcd command, DataOutput out)
+      throws IOException {
     switch (command) {
       case CopyEtcd(long version, long currentAtMillis, byte[] batch) -> {
         out.writeByte(COPY_ETCD);
@@ -190,10 +195,6 @@ public final class StandbyCodec {
         out.writeLong(roleVersion);
         out.writeLong(version);
         EtcdSource.writeUrls(memberUrls, out);
-      }
-      case UnsealEtcd(long version) -> {
-        out.writeByte(UNSEAL_ETCD);
-        out.writeLong(version);
       }
       case TakeOverEtcd(long version, UUID epoch) -> {
         out.writeByte(TAKE_OVER_ETCD);
@@ -228,9 +229,10 @@ public final class StandbyCodec {
       case LOAD_PART -> new LoadPart(Uuids.read(in), in.readLong(), readBlock(in));
       case LOAD_END -> new LoadEnd(Uuids.read(in), in.readLong(), in.readLong(), in.readLong());
       case COPY_ETCD -> new CopyEtcd(in.readLong(), in.readLong(), readBlock(in));
-      case COPY_ETCD_PARTS -> new CopyEtcdParts(in.readLong(), in.readLong(), Uuids.read(in), in.readLong());
+      case COPY_ETCD_PARTS ->
+          new CopyEtcdParts(in.readLong(), in.readLong(), Uuids.read(in), in.readLong());
       case SEAL_ETCD -> new SealEtcd(in.readLong(), in.readLong(), EtcdSource.readUrls(in));
-      case UNSEAL_ETCD -> new UnsealEtcd(in.readLong());
+      case RESTART_SWITCH -> new RestartSwitch(in.readLong());
       case TAKE_OVER_ETCD -> new TakeOverEtcd(in.readLong(), Uuids.read(in));
       default -> throw new IOException("unknown standby command " + kind);
     };

@@ -12,9 +12,9 @@ import sys.storage.raft.core.log.Entry;
  */
 public sealed interface StandbyCommand {
 
-  /** A role change that the operator requested. */
+  /** A role change that the operator or the leader requested. */
   sealed interface RoleChange extends StandbyCommand {
-    /** The {@link ClusterRoleState#version} that the operator saw. */
+    /** The {@link ClusterRoleState#version} that the requester saw. */
     long roleVersion();
   }
 
@@ -103,7 +103,9 @@ public sealed interface StandbyCommand {
    */
   record LoadEnd(UUID load, long bytes, long index, long logTimeMillis) implements Copying {}
 
-  /** A command of a standby whose primary is an etcd. Requires {@link FeatureLevel#ETCD_PRIMARY}. */
+  /**
+   * A command of a standby whose primary is an etcd. Requires {@link FeatureLevel#ETCD_PRIMARY}.
+   */
   sealed interface OfEtcd extends StandbyCommand {
 
     /** The {@link EtcdSource#version} that the leader saw before it asked etcd. */
@@ -120,7 +122,8 @@ public sealed interface StandbyCommand {
   record CopyEtcd(long version, long currentAtMillis, byte[] batch) implements OfEtcd {}
 
   /** Like {@link CopyEtcd}, for a batch so large that {@link LoadPart}s have delivered it. */
-  record CopyEtcdParts(long version, long currentAtMillis, UUID load, long bytes) implements OfEtcd {}
+  record CopyEtcdParts(long version, long currentAtMillis, UUID load, long bytes)
+      implements OfEtcd {}
 
   /** Records during a promotion that etcd's writes are stopped, and that the copy is complete. */
   record SealEtcd(long roleVersion, long version, List<String> memberUrls) implements OfEtcd {
@@ -130,11 +133,15 @@ public sealed interface StandbyCommand {
     }
   }
 
-  /** Records that etcd may have changed since {@link SealEtcd}. */
-  record UnsealEtcd(long version) implements OfEtcd {}
+  /**
+   * Starts the promotion again with a new role version, and without the seal, because etcd may have
+   * changed. Requires {@link FeatureLevel#ETCD_PRIMARY}.
+   */
+  record RestartSwitch(long roleVersion) implements RoleChange {}
 
   /**
-   * Makes the standby the primary, provided that its copy is still sealed. {@link TakeOver} forces the promotion.
+   * Makes the standby the primary, provided that its copy is still sealed. {@link TakeOver} forces
+   * the promotion.
    *
    * @param epoch a new id for the epoch
    */
