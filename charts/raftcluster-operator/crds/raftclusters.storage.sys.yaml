@@ -655,6 +655,20 @@ spec:
                   type: string
                 description: Labels for every object that the operator creates. The operator's own labels take precedence
                 type: object
+              maxTxnOps:
+                description: "Maximum number of comparisons, and of operations in each branch, in a transaction of the etcd API. If unset, 128. A change restarts the members one by one"
+                type: integer
+                x-kubernetes-validations:
+                - messageExpression: "'maxTxnOps %d is outside 1..65536'.format([self])"
+                  rule: self >= 1 && self <= 65536
+              metricsPort:
+                description: "Extra port of each pod, named metrics, for /livez, /readyz and /metrics without TLS and logins. Off if unset. A change restarts the members one by one"
+                type: integer
+                x-kubernetes-validations:
+                - messageExpression: "'metricsPort %d is outside 1024..65535'.format([self])"
+                  rule: self >= 1024 && self <= 65535
+                - messageExpression: "'metricsPort %d is used by another API of the members: choose another port, such as 2381'.format([self])"
+                  rule: "!(self in [2379, 8080, 9000, 9090])"
               paused:
                 default: false
                 description: The operator changes nothing while this is true
@@ -1104,6 +1118,13 @@ spec:
                       type: string
                   type: object
                 type: array
+              watchProgressNotifyInterval:
+                description: "Interval between progress notifications to etcd watches that ask for them. If unset, 10m. A change restarts the members one by one"
+                maxLength: 16
+                type: string
+                x-kubernetes-validations:
+                - messageExpression: "'watchProgressNotifyInterval ' + self + ' is not a number with one of the units ms, s, m, h in 100ms..24h, for example 5s'"
+                  rule: "self.matches('^[0-9]{1,5}(ms|s|m|h)$') && duration(self) >= duration('100ms') && duration(self) <= duration('24h')"
             required:
             - image
             type: object

@@ -264,7 +264,51 @@ public record RaftClusterSpec(
             "Permits a change of storageClassName and a smaller storageSize. The operator then"
                 + " replaces the members and their volumes one at a time. Off if unset")
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-        boolean replaceVolumes) {
+        boolean replaceVolumes,
+    @JsonPropertyDescription(
+            "Maximum number of comparisons, and of operations in each branch, in a transaction of"
+                + " the etcd API. If unset, 128. A change restarts the members one by one")
+        @ValidationRule(
+            value = "self >= 1 && self <= " + SettingLimits.MOST_TXN_OPERATIONS,
+            messageExpression =
+                "'maxTxnOps %d is outside 1.."
+                    + SettingLimits.MOST_TXN_OPERATIONS
+                    + "'.format([self])")
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        int maxTxnOps,
+    @JsonPropertyDescription(
+            "Interval between progress notifications to etcd watches that ask for them. If unset,"
+                + " 10m. A change restarts the members one by one")
+        @Size(max = 16)
+        @ValidationRule(
+            value =
+                "self.matches('^[0-9]{1,5}(ms|s|m|h)$') && duration(self) >= duration('"
+                    + SettingLimits.SHORTEST_PROGRESS_INTERVAL_MILLIS
+                    + "ms') && duration(self) <= duration('"
+                    + SettingLimits.LONGEST_PROGRESS_INTERVAL_HOURS
+                    + "h')",
+            messageExpression =
+                "'watchProgressNotifyInterval ' + self + ' is not a number with one of the units"
+                    + " ms, s, m, h in "
+                    + SettingLimits.SHORTEST_PROGRESS_INTERVAL_MILLIS
+                    + "ms.."
+                    + SettingLimits.LONGEST_PROGRESS_INTERVAL_HOURS
+                    + "h, for example 5s'")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        String watchProgressNotifyInterval,
+    @JsonPropertyDescription(
+            "Extra port of each pod, named metrics, for /livez, /readyz and /metrics without TLS"
+                + " and logins. Off if unset. A change restarts the members one by one")
+        @ValidationRule(
+            value = "self >= 1024 && self <= 65535",
+            messageExpression = "'metricsPort %d is outside 1024..65535'.format([self])")
+        @ValidationRule(
+            value = "!(self in [2379, 8080, 9000, 9090])",
+            messageExpression =
+                "'metricsPort %d is used by another API of the members: choose another port, such"
+                    + " as 2381'.format([self])")
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        int metricsPort) {
 
   /** Variables of a node's container that only the operator sets. */
   public static final String RESERVED_NAMES =
@@ -309,6 +353,8 @@ public record RaftClusterSpec(
     historyRetention = historyRetention == null ? "" : historyRetention;
     clientService = clientService == null ? ClientServiceSpec.DEFAULTS : clientService;
     auth = auth == null ? AuthSpec.NONE : auth;
+    watchProgressNotifyInterval =
+        watchProgressNotifyInterval == null ? "" : watchProgressNotifyInterval;
   }
 
   /** A specification without TLS, backups, read replicas, a primary and healing. */
@@ -371,7 +417,10 @@ public record RaftClusterSpec(
         "",
         ClientServiceSpec.DEFAULTS,
         AuthSpec.NONE,
-        false);
+        false,
+        0,
+        "",
+        0);
   }
 
   /** The same order in every process: what is built from it is compared as text. */

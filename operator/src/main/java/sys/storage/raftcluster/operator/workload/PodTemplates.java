@@ -123,8 +123,7 @@ final class PodTemplates {
         .withImagePullPolicy("IfNotPresent")
         // An earlier release exits on this flag. It would ignore a variable, and serve everybody.
         .withArgs(spec.auth().asked() ? List.of(REQUIRE_AUTH) : List.of())
-        .withPorts(
-            port("client", Ports.CLIENT), port("peer", Ports.PEER), port("admin", Ports.ADMIN))
+        .withPorts(ports(spec))
         .withEnv(environment(cluster, names))
         .withResources(spec.resources())
         .addNewVolumeMount()
@@ -213,8 +212,29 @@ final class PodTemplates {
     environment.add(value("RAFT_SAFETY_MODE", spec.safetyMode().text()));
     environment.addAll(JvmMemoryBudget.environment(spec.resources(), spec.env()));
     environment.addAll(spec.env());
+    // These names are not reserved, because that could make an existing resource invalid.
+    for (EnvVar setting : etcdSettings(spec)) {
+      environment.removeIf(variable -> setting.getName().equals(variable.getName()));
+      environment.add(setting);
+    }
     environment.addAll(JvmMemoryBudget.jvmOptions(environment));
     return environment;
+  }
+
+  /** An unset field has no variable, so that an upgrade of the operator restarts no member. */
+  private static List<EnvVar> etcdSettings(RaftClusterSpec spec) {
+    var settings = new ArrayList<EnvVar>();
+    if (spec.maxTxnOps() != 0) {
+      settings.add(value("RAFT_MAX_TXN_OPS", Integer.toString(spec.maxTxnOps())));
+    }
+    if (!spec.watchProgressNotifyInterval().isEmpty()) {
+      settings.add(
+          value("RAFT_WATCH_PROGRESS_NOTIFY_INTERVAL", spec.watchProgressNotifyInterval()));
+    }
+    if (spec.metricsPort() != 0) {
+      settings.add(value("RAFT_METRICS_PORT", Integer.toString(spec.metricsPort())));
+    }
+    return settings;
   }
 
   private static EnvVar value(String name, String value) {
@@ -231,6 +251,19 @@ final class PodTemplates {
         .endFieldRef()
         .endValueFrom()
         .build();
+  }
+
+  private static List<ContainerPort> ports(RaftClusterSpec spec) {
+    var ports =
+        new ArrayList<>(
+            List.of(
+                port("client", Ports.CLIENT),
+                port("peer", Ports.PEER),
+                port("admin", Ports.ADMIN)));
+    if (spec.metricsPort() != 0) {
+      ports.add(port("metrics", spec.metricsPort()));
+    }
+    return ports;
   }
 
   private static ContainerPort port(String name, int port) {

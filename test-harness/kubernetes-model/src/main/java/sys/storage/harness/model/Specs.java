@@ -91,7 +91,10 @@ public final class Specs {
         spec.historyRetention(),
         spec.clientService(),
         spec.auth(),
-        spec.replaceVolumes());
+        spec.replaceVolumes(),
+        spec.maxTxnOps(),
+        spec.watchProgressNotifyInterval(),
+        spec.metricsPort());
   }
 
   /** In safe mode, without limits on the pace. */

@@ -61,7 +61,9 @@ public enum FeatureLevel {
   FENCED_MEMBERS(11),
 
   /** A standby's primary can be an etcd. */
-  ETCD_PRIMARY(12);
+  ETCD_PRIMARY(12),
+  /** Only the member that receives a transaction limits the number of its operations. */
+  LARGE_TRANSACTIONS(12);
 
   /** The highest level that this release supports. */
   public static final int HIGHEST =

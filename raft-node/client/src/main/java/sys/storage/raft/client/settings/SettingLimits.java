@@ -12,6 +12,11 @@ public final class SettingLimits {
   public static final int MOST_HISTORY_REVISIONS = 10_000_000;
   public static final int LONGEST_HISTORY_RETENTION_HOURS = 24;
 
+  public static final int MOST_TXN_OPERATIONS = 65_536;
+
+  public static final int SHORTEST_PROGRESS_INTERVAL_MILLIS = 100;
+  public static final int LONGEST_PROGRESS_INTERVAL_HOURS = 24;
+
   /** The valid log levels, separated by commas as they appear in error messages. */
   public static final String LOG_LEVELS = "error, warn, info, debug";
 

@@ -151,6 +151,11 @@ public final class ApiPort implements Drainable, AutoCloseable {
     return HandlerType.commonHttp().contains(method) ? method.name() : "other";
   }
 
+  /** Returns why {@code /health/live} fails, or empty if the member is live. */
+  public Optional<String> livenessProblem() {
+    return health.problemOfLife();
+  }
+
   /** Returns why {@code /health/ready} fails, or empty if the member is ready. */
   public Optional<String> readinessProblem() {
     return health.readinessProblem();

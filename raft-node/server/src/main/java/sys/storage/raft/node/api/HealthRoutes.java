@@ -107,7 +107,7 @@ final class HealthRoutes {
    * belongs to no cluster yet, was removed or fenced, or has a data directory that was copied from
    * another namespace, because a restart would not help in those cases.
    */
-  private Optional<String> problemOfLife() {
+  Optional<String> problemOfLife() {
     return node.view()
         .map(member -> member.load().loopSilenceNanos())
         .filter(silence -> silence > STUCK_NANOS)

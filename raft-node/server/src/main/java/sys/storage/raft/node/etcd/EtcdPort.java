@@ -1,6 +1,5 @@
 package sys.storage.raft.node.etcd;
 
-import sys.storage.raft.node.standby.SharedEtcdPort;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.protobuf.services.HealthStatusManager;
@@ -10,6 +9,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +23,7 @@ import sys.storage.raft.node.http.StartupGate;
 import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.standby.SharedEtcdPort;
 import sys.storage.raft.node.state.auth.Tokens;
 import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.store.Store;
@@ -47,6 +48,17 @@ public final class EtcdPort implements Drainable, AutoCloseable {
   private final PortLifecycle lifecycle;
   private final EventLoopGroup threads;
   private final EtcdRequestRouter router;
+  private final MemberHealth health;
+
+  /**
+   * What the user has set for this member's port.
+   *
+   * @param connectionsPerClient see {@link ClientQuota#divided}
+   * @param maxTxnOperations the most comparisons in a transaction, and operations in each branch
+   * @param progressInterval the time between the progress notifications of a watch
+   */
+  public record Options(
+      int connectionsPerClient, int maxTxnOperations, Duration progressInterval) {}
 
   private EtcdPort(
       int port,
@@ -54,19 +66,20 @@ public final class EtcdPort implements Drainable, AutoCloseable {
       LockQueue locks,
       PortLifecycle lifecycle,
       EventLoopGroup threads,
-      EtcdRequestRouter router) {
+      EtcdRequestRouter router,
+      MemberHealth health) {
     this.server = server;
     this.locks = locks;
     this.port = port;
     this.lifecycle = lifecycle;
     this.threads = threads;
     this.router = router;
+    this.health = health;
   }
 
   /**
    * @param tls empty if the node does not use TLS
    * @param metrics records the calls, and is also served on this port
-   * @param connectionsPerClient see {@link ClientQuota#divided}
    * @throws IOException if the port is required at the start and cannot be opened
    */
   public static EtcdPort open(
@@ -82,7 +95,7 @@ public final class EtcdPort implements Drainable, AutoCloseable {
       Optional<NodeTls> tls,
       NodeMetrics metrics,
       MemoryAccount account,
-      int connectionsPerClient,
+      Options options,
       PortBinding binding,
       SharedEtcdPort shared)
       throws IOException {
@@ -95,9 +108,10 @@ public final class EtcdPort implements Drainable, AutoCloseable {
     var router = new EtcdRequestRouter(store, relay, authenticator);
     var commands = new CommandSubmitter(store, router, authenticator, threads);
     var queries = new LinearizableQueryExecutor(self, state, router, store, authenticator, threads);
-    var keys = new KvService(state, self, commands, queries, authenticator);
+    var keys =
+        new KvService(state, self, commands, queries, authenticator, options.maxTxnOperations());
     var leases = new LeaseService(state, router, commands, store, authenticator, account, threads);
-    var watches = new WatchService(state, self, authenticator, account);
+    var watches = new WatchService(state, self, authenticator, account, options.progressInterval());
     RequestMetrics.watches(metrics.registry(), "etcd", watches::open);
     EtcdMetrics.register(metrics.registry(), node, state);
     var queueKeys = new QueueKeys(keys, leases);
@@ -105,7 +119,8 @@ public final class EtcdPort implements Drainable, AutoCloseable {
     var etcdTokens = new EtcdIssuedTokens(state);
     var leaderRequirement = new LeaderRequirement(self);
     ClientQuota quota =
-        ClientQuota.divided("etcd", account.limits().connectionsPerPort(), connectionsPerClient)
+        ClientQuota.divided(
+                "etcd", account.limits().connectionsPerPort(), options.connectionsPerClient())
             .charging(account, tls.isPresent() ? TLS_CONNECTION_BYTES : CONNECTION_BYTES)
             .showIn(metrics.registry());
 
@@ -134,18 +149,16 @@ public final class EtcdPort implements Drainable, AutoCloseable {
             .toList();
     var callMetrics = new CallMetrics(metrics.registry(), services);
     metrics.beforeScrape(callMetrics::registerAll);
+    var health = new MemberHealth(node, alarms, keys, account);
     var pages =
-        new MonitoringEndpoints(
-            MaintenanceService.PROTOCOL_VERSION,
-            new MemberHealth(node, alarms, keys, account),
-            metrics::scrape);
+        new MonitoringEndpoints(MaintenanceService.PROTOCOL_VERSION, health, metrics::scrape);
     InetSocketAddress address = binding.address();
     var server =
         new EtcdServer(
             address,
             threads,
             new EtcdServer.Api(services, callMetrics, clientLog, pages),
-            gate,
+            gate::whenOpen,
             account,
             quota,
             channels);
@@ -153,7 +166,6 @@ public final class EtcdPort implements Drainable, AutoCloseable {
         threads.scheduleWithFixedDelay(
             () -> {
               server.cutOffStalledClients();
-              watches.tick();
               leaderRequirement.tick();
               channels.ifPresent(OptionalTlsNegotiator::endForbidden);
               leases.tick();
@@ -161,6 +173,9 @@ public final class EtcdPort implements Drainable, AutoCloseable {
             1,
             1,
             TimeUnit.SECONDS);
+    unused =
+        threads.scheduleWithFixedDelay(
+            watches::tick, 0, watches.tickMillis(), TimeUnit.MILLISECONDS);
     Runnable endStreams =
         () -> {
           watches.close();
@@ -173,7 +188,8 @@ public final class EtcdPort implements Drainable, AutoCloseable {
           queue,
           new PortLifecycle(node, server, binding, shared, endStreams, server::failCalls),
           threads,
-          router);
+          router,
+          health);
     } catch (IOException e) {
       server.shutdownNow();
       end(threads, router);
@@ -189,6 +205,10 @@ public final class EtcdPort implements Drainable, AutoCloseable {
   /** Returns the port number. The port listens only while the node is a member of a cluster. */
   public int port() {
     return port;
+  }
+
+  MemberHealth health() {
+    return health;
   }
 
   /** Counts the connections and calls so far. */

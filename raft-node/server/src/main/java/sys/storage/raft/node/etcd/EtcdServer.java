@@ -24,6 +24,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import jdk.net.ExtendedSocketOptions;
@@ -32,7 +33,6 @@ import sys.storage.raft.node.gateway.Gateway;
 import sys.storage.raft.node.gateway.MonitoringEndpoints;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.Drainable;
-import sys.storage.raft.node.http.StartupGate;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.rpc.ApiMethod;
 import sys.storage.raft.node.rpc.CallRegistry;
@@ -41,8 +41,9 @@ import sys.storage.raft.node.rpc.Http2Streams;
 import sys.storage.raft.node.rpc.SlowClients;
 
 /**
- * Accepts the connections of the etcd port, and ends them at shutdown. The class extends gRPC's
- * {@link Server}, because the reflection service asks its server for the list of services.
+ * Accepts the connections of the etcd port or the metrics port, and ends them at shutdown. The
+ * class extends gRPC's {@link Server}, because the reflection service asks its server for the list
+ * of services.
  */
 final class EtcdServer extends Server implements Drainable {
 
@@ -72,7 +73,7 @@ final class EtcdServer extends Server implements Drainable {
   private final Http2Streams http2;
   private final ChannelGroup connections;
   private final ConnectionDrain drain;
-  private final StartupGate gate;
+  private final Executor gate;
   private final AtomicLong accepted = new AtomicLong();
   private volatile Optional<Channel> listener = Optional.empty();
   private volatile boolean shutDown;
@@ -86,13 +87,14 @@ final class EtcdServer extends Server implements Drainable {
 
   /**
    * @param loop a group of one thread
+   * @param gate runs an action as soon as connections may be accepted
    * @param tls empty if the port accepts only plain text
    */
   EtcdServer(
       InetSocketAddress address,
       EventLoopGroup loop,
       Api api,
-      StartupGate gate,
+      Executor gate,
       MemoryAccount account,
       ClientQuota quota,
       Optional<OptionalTlsNegotiator> tls) {
@@ -151,8 +153,7 @@ final class EtcdServer extends Server implements Drainable {
     }
     listener = Optional.of(bound.channel());
     // Until then, connections wait in the kernel, and gRPC clients use their other endpoints.
-    gate.whenOpen(
-        () -> CallRegistry.onLoop(loop, () -> bound.channel().config().setAutoRead(true)));
+    gate.execute(() -> CallRegistry.onLoop(loop, () -> bound.channel().config().setAutoRead(true)));
     return this;
   }
 

@@ -58,18 +58,21 @@ final class KvService extends KVGrpc.KVImplBase {
   private final RangeDeleter deletion;
   private final KvQuery<RangeRequest> ranges;
   private final KvQuery<TxnRequest> transactions;
+  private final int maxTxnOperations;
 
   KvService(
       ReadableState state,
       LocalMember self,
       CommandSubmitter commands,
       LinearizableQueryExecutor queries,
-      CallerAuthenticator authenticator) {
+      CallerAuthenticator authenticator,
+      int maxTxnOperations) {
     this.state = state;
     this.self = self;
     this.commands = commands;
     this.queries = queries;
     this.authenticator = authenticator;
+    this.maxTxnOperations = maxTxnOperations;
     this.ranges = KvQuery.ofRanges(state, authenticator);
     this.transactions = KvQuery.ofTransactions(state, authenticator);
     this.deletion = new RangeDeleter(state, part -> command(DELETE, Kind.DELETE_RANGE, part));
@@ -197,7 +200,7 @@ final class KvService extends KVGrpc.KVImplBase {
 
   @Override
   public void txn(TxnRequest request, StreamObserver<TxnResponse> out) {
-    if (passes(() -> EtcdChecks.check(request), out)) {
+    if (passes(() -> EtcdChecks.check(request, maxTxnOperations), out)) {
       EncodedResponse.respond(txn(request), out);
     }
   }

@@ -2,6 +2,7 @@ package sys.storage.raft.node.etcd;
 
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import sys.storage.raft.etcd.api.WatchGrpc;
@@ -23,6 +24,7 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
   private final MemoryAccount account;
   private final LargeRevisions largeRevisions;
   private final LocalMember self;
+  private final Duration progressInterval;
   private final CallerAuthenticator authenticator;
   private final SharedThread thread = new SharedThread();
   private final Set<WatchStream> streams = ConcurrentHashMap.newKeySet();
@@ -31,11 +33,13 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
       ReadableState state,
       LocalMember self,
       CallerAuthenticator authenticator,
-      MemoryAccount account) {
+      MemoryAccount account,
+      Duration progressInterval) {
     this.account = account;
     this.largeRevisions = new LargeRevisions(state, account, PIECE_BYTES);
     this.state = state;
     this.self = self;
+    this.progressInterval = progressInterval;
     this.authenticator = authenticator;
   }
 
@@ -48,6 +52,7 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
             (ServerCallStreamObserver<WatchResponse>) out,
             authenticator,
             thread,
+            progressInterval,
             client -> new WatchMultiplexer(state, client, largeRevisions, account, client::wake),
             streams::remove);
     streams.add(stream);
@@ -55,7 +60,12 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
     return stream;
   }
 
-  /** Call this once a second. */
+  /** A notification is late by up to one tick. etcd also adds up to a tenth of the interval. */
+  long tickMillis() {
+    return Math.min(progressInterval.toMillis() / 10, 1_000);
+  }
+
+  /** Call this every {@link #tickMillis}. */
   void tick() {
     streams.forEach(WatchStream::tick);
   }

@@ -5,6 +5,7 @@ import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -49,14 +50,13 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
   /** A client that is reading takes less time than this. A longer wait is counted as memory. */
   private static final long BRIEF_MILLIS = 100;
 
-  private static final long PROGRESS_NANOS = TimeUnit.MINUTES.toNanos(10);
-
   private final ReadableState state;
   private final MemberView member;
   private final ServerCallStreamObserver<WatchResponse> out;
   private final ApiCall call = ApiCall.current();
   private final CallerAuthenticator authenticator;
   private final SharedThread thread;
+  private final long progressNanos;
   private final Consumer<WatchStream> ended;
   private final CallMemory memory = CallMemory.current();
   private final Context context = Context.current().fork();
@@ -86,6 +86,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
       ServerCallStreamObserver<WatchResponse> out,
       CallerAuthenticator authenticator,
       SharedThread thread,
+      Duration progressInterval,
       Function<WatchStream, WatchMultiplexer> watches,
       Consumer<WatchStream> ended) {
     this.state = state;
@@ -93,6 +94,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
     this.out = out;
     this.authenticator = authenticator;
     this.thread = thread;
+    this.progressNanos = progressInterval.toNanos();
     this.ended = ended;
     this.watches = watches.apply(this);
   }
@@ -230,7 +232,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
   }
 
   private boolean isProgressDue() {
-    return System.nanoTime() - lastProgressNanos >= PROGRESS_NANOS;
+    return System.nanoTime() - lastProgressNanos >= progressNanos;
   }
 
   @Override

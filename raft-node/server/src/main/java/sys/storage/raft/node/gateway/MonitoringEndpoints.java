@@ -2,6 +2,7 @@ package sys.storage.raft.node.gateway;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -132,8 +133,8 @@ public final class MonitoringEndpoints {
                 () ->
                     here || health.knowsLeader() ? Optional.empty() : Optional.of("RAFT NO LEADER"))
             .or(() -> health.faultOfRead(!here).map(why -> "RANGE ERROR:" + why));
-    String text =
-        "{\"health\":\"%s\",\"reason\":\"%s\"}".formatted(fault.isEmpty(), fault.orElse(""));
+    var reason = new String(JsonStringEncoder.getInstance().quoteAsString(fault.orElse("")));
+    String text = "{\"health\":\"%s\",\"reason\":\"%s\"}".formatted(fault.isEmpty(), reason);
     if (fault.isEmpty()) {
       text(exchange, HttpResponseStatus.OK, text);
     } else {

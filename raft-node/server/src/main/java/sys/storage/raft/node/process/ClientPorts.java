@@ -1,6 +1,5 @@
 package sys.storage.raft.node.process;
 
-import sys.storage.raft.node.standby.SharedEtcdPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -10,18 +9,22 @@ import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.earlierrelease.GrpcLeaderForwarder;
 import sys.storage.raft.node.earlierrelease.HttpLeaderForwarder;
 import sys.storage.raft.node.etcd.EtcdPort;
+import sys.storage.raft.node.etcd.MetricsPort;
 import sys.storage.raft.node.etcd.PortBinding;
 import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.page.MemberFeed;
 import sys.storage.raft.node.settings.NodeSettings;
+import sys.storage.raft.node.standby.SharedEtcdPort;
 import sys.storage.raft.node.tls.NodeTls;
 
 /**
  * The ports for clients.
  *
  * @param etcd empty if the etcd API is disabled
+ * @param metrics empty unless the user has asked for that port
  */
-record ClientPorts(ApiPort api, Optional<EtcdPort> etcd, ShutdownDrain drain)
+record ClientPorts(
+    ApiPort api, Optional<EtcdPort> etcd, Optional<MetricsPort> metrics, ShutdownDrain drain)
     implements AutoCloseable {
 
   static PortBinding etcdBinding(NodeSettings settings) {
@@ -79,13 +82,27 @@ record ClientPorts(ApiPort api, Optional<EtcdPort> etcd, ShutdownDrain drain)
                     tls,
                     engine.metrics,
                     engine.account,
-                    settings.connectionsPerClient,
+                    new EtcdPort.Options(
+                        settings.connectionsPerClient,
+                        settings.maxTxnOps,
+                        settings.watchProgressNotifyInterval),
                     etcdBinding,
                     new SharedEtcdPort(
                         engine.standbyFiles,
                         settings.bindAddress + ":" + settings.etcdPort,
                         engine.standby.admission()::followsEtcd)));
-    return new ClientPorts(api, etcd, drain);
+    Optional<MetricsPort> metrics =
+        settings.metricsPort == 0
+            ? Optional.empty()
+            : Optional.of(
+                new MetricsPort(
+                    new InetSocketAddress(settings.bindAddress, settings.metricsPort),
+                    new MetricsPort.Health(
+                        etcd.orElseThrow(), api::livenessProblem, api::readinessProblem),
+                    engine.metrics,
+                    clientLog,
+                    engine.account));
+    return new ClientPorts(api, etcd, metrics, drain);
   }
 
   /** Returns a number that grows while clients use a departing member. */
@@ -95,6 +112,7 @@ record ClientPorts(ApiPort api, Optional<EtcdPort> etcd, ShutdownDrain drain)
 
   @Override
   public void close() {
+    metrics.ifPresent(MetricsPort::close);
     etcd.ifPresent(EtcdPort::close);
     api.close();
   }

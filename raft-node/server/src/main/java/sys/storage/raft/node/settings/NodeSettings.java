@@ -28,6 +28,10 @@ public final class NodeSettings {
       Duration.ofHours(SettingLimits.LONGEST_SNAPSHOT_INTERVAL_HOURS);
   private static final Duration LONGEST_HISTORY_RETENTION =
       Duration.ofHours(SettingLimits.LONGEST_HISTORY_RETENTION_HOURS);
+  private static final Duration SHORTEST_PROGRESS_INTERVAL =
+      Duration.ofMillis(SettingLimits.SHORTEST_PROGRESS_INTERVAL_MILLIS);
+  private static final Duration LONGEST_PROGRESS_INTERVAL =
+      Duration.ofHours(SettingLimits.LONGEST_PROGRESS_INTERVAL_HOURS);
 
   /**
    * The valid values of {@code --place}. The value appears in HTTP headers and in messages, so it
@@ -115,6 +119,15 @@ public final class NodeSettings {
   public int adminPort = 9090;
 
   @Option(
+      names = "--metrics-port",
+      paramLabel = "PORT",
+      defaultValue = "${env:RAFT_METRICS_PORT:-0}",
+      description =
+          "Extra port for etcd's /livez, /readyz, /health, /version and /metrics, always without"
+              + " TLS and logins; 0 disables it. RAFT_METRICS_PORT; default 0.")
+  public int metricsPort;
+
+  @Option(
       names = "--admin-secrets",
       paramLabel = "FILE",
       defaultValue = "${env:RAFT_ADMIN_SECRETS:-}",
@@ -129,7 +142,8 @@ public final class NodeSettings {
       paramLabel = "DIR",
       defaultValue = "${env:RAFT_TLS_DIR:-}",
       description =
-          "Use TLS on all ports, with tls.crt, tls.key and ca.crt from this directory. Changed"
+          "Use TLS on all ports except --metrics-port,"
+              + " with tls.crt, tls.key and ca.crt from this directory. Changed"
               + " files are reloaded without a restart. If the file 'mode' contains 'both',"
               + " plain text is also accepted, so that a cluster can switch to or from TLS. If"
               + " the file 'client-certificates' contains 'required', clients need a certificate"
@@ -220,6 +234,25 @@ public final class NodeSettings {
               + " of its memory for data. RAFT_HISTORY_RETENTION; default 10m, or 0s if"
               + " --history-revisions is below its default.")
   public Optional<Duration> historyRetention = Optional.empty();
+
+  @Option(
+      names = "--max-txn-ops",
+      paramLabel = "COUNT",
+      defaultValue = "${env:RAFT_MAX_TXN_OPS:-128}",
+      description =
+          "Maximum number of comparisons, and of operations in each branch, in an etcd transaction"
+              + " that a client sends to this member, 1 to 65536. RAFT_MAX_TXN_OPS; default 128.")
+  public int maxTxnOps = 128;
+
+  @Option(
+      names = "--watch-progress-notify-interval",
+      paramLabel = "DURATION",
+      defaultValue = "${env:RAFT_WATCH_PROGRESS_NOTIFY_INTERVAL:-10m}",
+      converter = Spellings.OfDuration.class,
+      description =
+          "Interval between progress notifications to etcd watches that ask for them, 100ms to"
+              + " 24h. RAFT_WATCH_PROGRESS_NOTIFY_INTERVAL; default 10m.")
+  public Duration watchProgressNotifyInterval = Duration.ofMinutes(10);
 
   @Option(
       names = "--connections-per-client",
@@ -345,6 +378,7 @@ public final class NodeSettings {
         clientPort != peerPort && peerPort != adminPort && adminPort != clientPort,
         "--client-port %d, --peer-port %d and --admin-port %d must differ"
             .formatted(clientPort, peerPort, adminPort));
+    checkEtcdApi();
     require(
         electionTimeoutMillis >= SettingLimits.SHORTEST_ELECTION_TIMEOUT_MILLIS
             && electionTimeoutMillis <= SettingLimits.LONGEST_ELECTION_TIMEOUT_MILLIS,
@@ -380,6 +414,30 @@ public final class NodeSettings {
     require(
         List.of(SettingLimits.LOG_FORMATS.split(", ")).contains(logFormat),
         "--log-format '%s' is not one of %s".formatted(logFormat, SettingLimits.LOG_FORMATS));
+  }
+
+  private void checkEtcdApi() {
+    require(
+        maxTxnOps >= 1 && maxTxnOps <= SettingLimits.MOST_TXN_OPERATIONS,
+        "--max-txn-ops %d is outside 1..%d"
+            .formatted(maxTxnOps, SettingLimits.MOST_TXN_OPERATIONS));
+    require(
+        watchProgressNotifyInterval.compareTo(SHORTEST_PROGRESS_INTERVAL) >= 0
+            && watchProgressNotifyInterval.compareTo(LONGEST_PROGRESS_INTERVAL) <= 0,
+        "--watch-progress-notify-interval of %s is outside %dms..%dh"
+            .formatted(
+                watchProgressNotifyInterval,
+                SettingLimits.SHORTEST_PROGRESS_INTERVAL_MILLIS,
+                SettingLimits.LONGEST_PROGRESS_INTERVAL_HOURS));
+    if (metricsPort != 0) {
+      requirePort("--metrics-port", metricsPort);
+      require(
+          !List.of(clientPort, etcdPort, peerPort, adminPort).contains(metricsPort),
+          "--metrics-port %d is already used by another API of this member".formatted(metricsPort));
+      require(
+          etcdPort != 0,
+          "--metrics-port probes the etcd API, which --etcd-port 0 disables: remove one of them");
+    }
   }
 
   public static void checkMemory(ProcessLimits limits) {

@@ -2,11 +2,11 @@ package sys.storage.raft.node.state.command;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.AuthRoleGrantPermissionRequest;
 import sys.storage.raft.etcd.api.Compare;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
@@ -23,8 +23,8 @@ import sys.storage.raft.node.state.command.EtcdFailure.Reason;
  */
 public final class EtcdChecks {
 
-  /** The maximum number of comparisons in a transaction, and of operations in each branch. */
-  private static final int MAX_OPERATIONS = 128;
+  /** The limit below {@link FeatureLevel#LARGE_TRANSACTIONS}. Old logs are replayed with it. */
+  private static final int FORMER_MAX_OPERATIONS = 128;
 
   private EtcdChecks() {}
 
@@ -92,16 +92,25 @@ public final class EtcdChecks {
     }
   }
 
-  public static void check(TxnRequest txn) throws EtcdFailure {
-    checkParts(txn);
+  /** Checks a transaction from the log. No member's own limit applies, so all members agree. */
+  public static void checkCommitted(TxnRequest txn, int featureLevel) throws EtcdFailure {
+    boolean unlimited = FeatureLevel.LARGE_TRANSACTIONS.isActiveAt(featureLevel);
+    check(txn, unlimited ? Integer.MAX_VALUE : FORMER_MAX_OPERATIONS);
+  }
+
+  /**
+   * @param maxOperations the most comparisons in a transaction, and operations in each branch
+   */
+  public static void check(TxnRequest txn, int maxOperations) throws EtcdFailure {
+    checkParts(txn, maxOperations);
     var unused = written(txn.getSuccessList());
     unused = written(txn.getFailureList());
   }
 
-  private static void checkParts(TxnRequest txn) throws EtcdFailure {
-    if (txn.getCompareCount() > MAX_OPERATIONS
-        || txn.getSuccessCount() > MAX_OPERATIONS
-        || txn.getFailureCount() > MAX_OPERATIONS) {
+  private static void checkParts(TxnRequest txn, int maxOperations) throws EtcdFailure {
+    if (txn.getCompareCount() > maxOperations
+        || txn.getSuccessCount() > maxOperations
+        || txn.getFailureCount() > maxOperations) {
       throw new EtcdFailure(Reason.TOO_MANY_OPERATIONS);
     }
     for (Compare compare : txn.getCompareList()) {
@@ -113,7 +122,7 @@ public final class EtcdChecks {
           case REQUEST_RANGE -> check(operation.getRequestRange());
           case REQUEST_PUT -> check(operation.getRequestPut());
           case REQUEST_DELETE_RANGE -> check(operation.getRequestDeleteRange());
-          case REQUEST_TXN -> checkParts(operation.getRequestTxn());
+          case REQUEST_TXN -> checkParts(operation.getRequestTxn(), maxOperations);
           case REQUEST_NOT_SET -> throw new EtcdFailure(Reason.KEY_NOT_FOUND);
         }
       }
@@ -121,10 +130,9 @@ public final class EtcdChecks {
   }
 
   /** What the operations of one branch write. */
-  private record Written(Set<ByteString> puts, List<DeleteRangeRequest> deletions) {
-
+  private record Written(Set<ByteString> puts, DeletedRanges deletions) {
     private boolean deletes(ByteString key) {
-      return !deletions.isEmpty() && deletions.stream().anyMatch(deletion -> covers(deletion, key));
+      return deletions.covers(key);
     }
   }
 
@@ -134,7 +142,7 @@ public final class EtcdChecks {
    * write the same key.
    */
   private static Written written(List<RequestOp> branch) throws EtcdFailure {
-    var all = new Written(new HashSet<>(), new ArrayList<>());
+    var all = new Written(new HashSet<>(), new DeletedRanges());
     for (RequestOp operation : branch) {
       if (operation.hasRequestDeleteRange()) {
         all.deletions().add(operation.getRequestDeleteRange());
@@ -168,16 +176,6 @@ public final class EtcdChecks {
     if (!writtenOnce) {
       throw new EtcdFailure(Reason.DUPLICATE_KEY);
     }
-  }
-
-  /** Whether a deletion covers a key. As in etcd's check, an open-ended deletion covers none. */
-  private static boolean covers(DeleteRangeRequest deletion, ByteString key) {
-    ByteString end = deletion.getRangeEnd();
-    if (end.isEmpty()) {
-      return deletion.getKey().equals(key);
-    }
-    var order = ByteString.unsignedLexicographicalComparator();
-    return order.compare(deletion.getKey(), key) <= 0 && order.compare(key, end) < 0;
   }
 
   static boolean writesValues(TxnRequest txn) {

@@ -103,7 +103,7 @@ public final class EtcdExecutor {
         yield EtcdCommand.reply(delete(deletion));
       }
       case TxnRequest txn -> {
-        EtcdChecks.check(txn);
+        EtcdChecks.checkCommitted(txn, featureLevel);
         List<Boolean> path = new ArrayList<>();
         choose(txn, path);
         checkPath(txn, path.iterator(), new EtcdCommandDataBudget(keyspace, featureLevel));
