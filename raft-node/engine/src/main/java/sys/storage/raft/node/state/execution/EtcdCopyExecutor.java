@@ -1,20 +1,23 @@
 package sys.storage.raft.node.state.execution;
 
-import sys.storage.raft.node.state.lineage.EpochHistory;
-import sys.storage.raft.node.state.standby.PartialPrimarySnapshot;
-import sys.storage.raft.node.state.lineage.StandbyCommand;
-import java.util.Optional;
-import sys.storage.raft.node.state.standby.EtcdBatchReader;
-import java.io.IOException;
-import sys.storage.raft.node.state.lineage.ReplicationPosition;
-import sys.storage.raft.node.state.format.SnapshotBody;
-import java.io.DataInputStream;
-import sys.storage.raft.node.state.lineage.Lineage;
-import sys.storage.raft.node.state.lineage.Epoch;
-import sys.storage.raft.node.state.lineage.EtcdSource;
-import sys.storage.raft.node.state.lineage.ClusterRoleState;
 import java.io.ByteArrayInputStream;
-/** Executes the commands that bring etcd's snapshots and revisions to a standby. Not thread-safe. */
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.Optional;
+import sys.storage.raft.node.state.format.SnapshotBody;
+import sys.storage.raft.node.state.lineage.ClusterRoleState;
+import sys.storage.raft.node.state.lineage.Epoch;
+import sys.storage.raft.node.state.lineage.EpochHistory;
+import sys.storage.raft.node.state.lineage.EtcdSource;
+import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.lineage.ReplicationPosition;
+import sys.storage.raft.node.state.lineage.StandbyCommand;
+import sys.storage.raft.node.state.standby.EtcdBatchReader;
+import sys.storage.raft.node.state.standby.PartialPrimarySnapshot;
+
+/**
+ * Executes the commands that bring etcd's snapshots and revisions to a standby. Not thread-safe.
+ */
 final class EtcdCopyExecutor {
 
   private final StoredData data;
@@ -26,10 +29,12 @@ final class EtcdCopyExecutor {
   }
 
   /** Replaces the data with a converted snapshot, and returns the lineage after that. */
-  Lineage load(PartialPrimarySnapshot.Parts whole, SnapshotBody.Head head, Lineage lineage) throws IOException {
+  Lineage load(PartialPrimarySnapshot.Parts whole, SnapshotBody.Head head, Lineage lineage)
+      throws IOException {
     EtcdSource source = head.lineage().etcd().orElseThrow();
     long revision = data.keyspace().revision();
-    if (lineage.isSealed() || lineage.refusalOfEtcd(source.clusterId(), revision, head.revision()).isPresent()) {
+    if (lineage.isSealed()
+        || lineage.refusalOfEtcd(source.clusterId(), revision, head.revision()).isPresent()) {
       return lineage;
     }
     try (DataInputStream body = whole.open()) {
@@ -40,7 +45,9 @@ final class EtcdCopyExecutor {
         lineage.epochs().isEmpty()
             ? EpochHistory.NONE.then(new Epoch(1, whole.load(), false, 0, 0, 0, 0, 0))
             : lineage.epochs();
-    return lineage.copying(epochs, position(revision(), 0, 0)).with(lineage.etcd().orElse(source).next());
+    return lineage
+        .copying(epochs, position(revision(), 0, 0))
+        .with(lineage.etcd().orElse(source).next());
   }
 
   Lineage copy(StandbyCommand.CopyEtcd copy, Lineage lineage, long clockMillis) throws IOException {
@@ -48,13 +55,19 @@ final class EtcdCopyExecutor {
     return execute(batch, copy.currentAtMillis(), lineage, clockMillis);
   }
 
-  Lineage copy(StandbyCommand.CopyEtcdParts copy, Lineage lineage, long clockMillis) throws IOException {
+  Lineage copy(StandbyCommand.CopyEtcdParts copy, Lineage lineage, long clockMillis)
+      throws IOException {
     Optional<PartialPrimarySnapshot.Parts> whole = arriving.completed(copy.load(), copy.bytes());
-    return whole.isPresent() ? execute(whole.get().open(), copy.currentAtMillis(), lineage, clockMillis) : lineage;
+    return whole.isPresent()
+        ? execute(whole.get().open(), copy.currentAtMillis(), lineage, clockMillis)
+        : lineage;
   }
 
-  private Lineage execute(DataInputStream batch, long currentAtMillis, Lineage lineage, long clockMillis) throws IOException {
-    try (arriving; batch) {
+  private Lineage execute(
+      DataInputStream batch, long currentAtMillis, Lineage lineage, long clockMillis)
+      throws IOException {
+    try (arriving;
+        batch) {
       if (lineage.isSealed()) {
         return lineage;
       }
@@ -64,7 +77,7 @@ final class EtcdCopyExecutor {
           switch (new EtcdBatchReader(batch, data.keyspace()).execute()) {
             case COMPLETE -> position(revision(), clockMillis, Math.max(known, currentAtMillis));
             case GAP -> position(revision(), clockMillis, known);
-            case CONTRADICTION -> position(ReplicationPosition.UNKNOWN, clockMillis, 0);
+            case CONTRADICTION -> position(ReplicationPosition.CONTRADICTED, clockMillis, 0);
           };
       return lineage.copying(lineage.epochs(), reached).with(lineage.etcd().orElseThrow().next());
     }
@@ -75,6 +88,7 @@ final class EtcdCopyExecutor {
   }
 
   private static ReplicationPosition position(long index, long clockMillis, long currentAtMillis) {
-    return new ReplicationPosition(index, ClusterRoleState.primary(0), clockMillis, currentAtMillis);
+    return new ReplicationPosition(
+        index, ClusterRoleState.primary(0), clockMillis, currentAtMillis);
   }
 }

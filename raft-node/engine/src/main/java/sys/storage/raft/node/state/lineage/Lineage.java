@@ -25,7 +25,8 @@ public record Lineage(
     long standbyTerm,
     Optional<Promotion> promotion,
     Optional<Diverged> diverged,
-    KnownStandbys standbys, Optional<EtcdSource> etcd) {
+    KnownStandbys standbys,
+    Optional<EtcdSource> etcd) {
 
   /** The lineage of a cluster that never was a standby and never had one. */
   public static final Lineage NONE =
@@ -36,7 +37,8 @@ public record Lineage(
           0,
           Optional.empty(),
           Optional.empty(),
-          KnownStandbys.NONE, Optional.empty());
+          KnownStandbys.NONE,
+          Optional.empty());
 
   public ClusterRole role() {
     return standing.role();
@@ -64,6 +66,11 @@ public record Lineage(
 
   /** Whether the data is a copy of an etcd that further revisions can extend. */
   public boolean copiesEtcd() {
+    return followsEtcd() && position.orElseThrow().index() != ReplicationPosition.CONTRADICTED;
+  }
+
+  /** Whether this cluster has itself loaded etcd's data, unlike one restored from its backup. */
+  public boolean followsEtcd() {
     return etcd.isPresent()
         && position.filter(it -> it.index() != ReplicationPosition.UNKNOWN).isPresent();
   }
@@ -74,7 +81,8 @@ public record Lineage(
   }
 
   /**
-   * Explains why this cluster must not copy from an etcd. Both revisions are in the internal numbering.
+   * Explains why this cluster must not copy from an etcd. Both revisions are in the internal
+   * numbering.
    *
    * @return empty if the cluster may copy from it
    */
@@ -82,10 +90,12 @@ public record Lineage(
     if (etcd.isEmpty()) {
       return revision == 0 && epochs.isEmpty()
           ? Optional.empty()
-          : Optional.of("this cluster has data of its own, which is not a copy of etcd's data: create a new cluster to follow etcd");
+          : Optional.of(
+              "this cluster has data of its own, which is not a copy of etcd's data: create a new cluster to follow etcd");
     }
     if (ownsEpoch()) {
-      return Optional.of("this cluster has already taken over from etcd: promote it again. To go back to etcd, use raft-node export");
+      return Optional.of(
+          "this cluster has already taken over from etcd: promote it again. To go back to etcd, use raft-node export");
     }
     if (etcd.get().clusterId() != clusterId) {
       return Optional.of(
@@ -101,7 +111,8 @@ public record Lineage(
   }
 
   public Lineage with(EtcdSource next) {
-    return new Lineage(epochs, standing, position, standbyTerm, promotion, diverged, standbys, Optional.of(next));
+    return new Lineage(
+        epochs, standing, position, standbyTerm, promotion, diverged, standbys, Optional.of(next));
   }
 
   public Lineage with(ClusterRoleState next) {
@@ -145,7 +156,8 @@ public record Lineage(
         0,
         Optional.empty(),
         diverged,
-        KnownStandbys.NONE, Optional.empty());
+        KnownStandbys.NONE,
+        Optional.empty());
   }
 
   /** The lineage of a primary that has just started an epoch. */
@@ -157,12 +169,13 @@ public record Lineage(
         0,
         Optional.empty(),
         diverged,
-        KnownStandbys.NONE, Optional.empty());
+        KnownStandbys.NONE,
+        Optional.empty());
   }
 
   /**
-   * Writes the fields in order, without the standbys and the etcd. An optional field is 1 followed by its value,
-   * or 0 if empty.
+   * Writes the fields in order, without the standbys and the etcd. An optional field is 1 followed
+   * by its value, or 0 if empty.
    */
   public void writeTo(DataOutput out) throws IOException {
     epochs.writeTo(out);
@@ -198,6 +211,7 @@ public record Lineage(
         in.readBoolean()
             ? Optional.of(new Diverged(in.readLong(), in.readLong()))
             : Optional.empty(),
-        KnownStandbys.NONE, Optional.empty());
+        KnownStandbys.NONE,
+        Optional.empty());
   }
 }
