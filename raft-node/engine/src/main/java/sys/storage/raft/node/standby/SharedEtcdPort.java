@@ -1,4 +1,5 @@
 package sys.storage.raft.node.standby;
+
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;

@@ -1,14 +1,14 @@
 package sys.storage.raft.node.standby;
 
-import sys.storage.raft.client.admin.PrimaryAccess;
-import sys.storage.raft.node.state.lineage.ClusterRole;
 import java.util.Optional;
+import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.member.Admission;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.RetryableRefusal;
+import sys.storage.raft.node.state.lineage.ClusterRole;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.read.ReadableState;
 

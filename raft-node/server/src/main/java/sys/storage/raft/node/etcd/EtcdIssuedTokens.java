@@ -1,6 +1,7 @@
 package sys.storage.raft.node.etcd;
 
 import com.google.common.cache.CacheBuilder;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -13,7 +14,6 @@ import java.util.regex.Pattern;
 import sys.storage.raft.etcd.api.AuthGrpc;
 import sys.storage.raft.etcd.api.WatchGrpc;
 import sys.storage.raft.node.state.read.ReadableRights;
-import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 
 /**
  * Keeps the watches of clients alive that arrive with a token of the etcd that this cluster has

@@ -1,4 +1,5 @@
 package sys.storage.raft.node.etcd;
+
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;

@@ -1,6 +1,5 @@
 package sys.storage.raft.node.etcd;
 
-import sys.storage.raft.node.member.Admission;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raft.node.member.Admission;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.state.command.EtcdFailure;

@@ -1,6 +1,5 @@
 package sys.storage.raft.node.etcd;
 
-import sys.storage.raft.node.standby.SharedEtcdPort;
 import io.grpc.Server;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -10,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.member.NodeView;
+import sys.storage.raft.node.standby.SharedEtcdPort;
 
 /**
  * Opens the port when the node joins a cluster, and closes it when the member is removed. A node
@@ -49,7 +49,12 @@ final class PortLifecycle implements AutoCloseable {
    *     immediately, even if the node is not a member yet
    */
   PortLifecycle(
-      NodeView node, Server server, PortBinding binding, SharedEtcdPort shared, Runnable endStreams, Runnable endCalls)
+      NodeView node,
+      Server server,
+      PortBinding binding,
+      SharedEtcdPort shared,
+      Runnable endStreams,
+      Runnable endCalls)
       throws IOException {
     this.node = node;
     this.server = server;

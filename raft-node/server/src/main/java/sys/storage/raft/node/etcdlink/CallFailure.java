@@ -1,4 +1,5 @@
 package sys.storage.raft.node.etcdlink;
+
 import com.google.common.base.Throwables;
 import io.grpc.Status;
 import io.netty.handler.ssl.NotSslRecordException;

@@ -1,4 +1,5 @@
 package sys.storage.raft.node.etcdlink;
+
 import com.google.common.primitives.Doubles;
 import java.io.IOException;
 import java.net.URI;
@@ -47,7 +48,8 @@ final class Etcd34Auth implements AutoCloseable {
       throws CallFailure, InterruptedException {
     try {
       connection.readWithoutToken();
-      // The certificate may have allowed the read. A login is conclusive, but etcd logs its failure.
+      // The certificate may have allowed the read. A login is conclusive, but etcd logs its
+      // failure.
       return connection.logIn("", "").isPresent();
     } catch (CallFailure failure) {
       if (failure.needsLogin() || failure.says("authentication failed")) {
@@ -88,7 +90,8 @@ final class Etcd34Auth implements AutoCloseable {
   /** Returns an empty page if the endpoint serves none. */
   private String metrics(EtcdConnection connection) throws InterruptedException {
     var request = HttpRequest.newBuilder(URI.create(connection.url()).resolve("/metrics")).build();
-    var text = HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(), MAX_PAGE_BYTES);
+    var text =
+        HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(), MAX_PAGE_BYTES);
     CompletableFuture<HttpResponse<String>> page = http().sendAsync(request, text);
     try {
       return page.get(connection.silence().toNanos(), TimeUnit.NANOSECONDS).body();

@@ -1,6 +1,7 @@
 package sys.storage.raft.node.etcdlink;
-import com.google.protobuf.Message;
+
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -80,7 +81,8 @@ final class EtcdConnection implements AutoCloseable {
   Optional<String> logIn(String user, String password) throws CallFailure, InterruptedException {
     var request = AuthenticateRequest.newBuilder().setName(user).setPassword(password).build();
     try {
-      return Optional.of(answer(start(AuthGrpc.getAuthenticateMethod(), request, headers())).getToken());
+      return Optional.of(
+          answer(start(AuthGrpc.getAuthenticateMethod(), request, headers())).getToken());
     } catch (CallFailure failure) {
       if (failure.says("authentication is not enabled")) {
         return Optional.empty();
@@ -98,7 +100,8 @@ final class EtcdConnection implements AutoCloseable {
     var unused = answer(start(KVGrpc.getRangeMethod(), ONE_KEY, headers()));
   }
 
-  <Q, A extends Message> A call(MethodDescriptor<Q, A> method, Q request) throws CallFailure, InterruptedException {
+  <Q, A extends Message> A call(MethodDescriptor<Q, A> method, Q request)
+      throws CallFailure, InterruptedException {
     return answer(start(method, request, MAX_RESPONSE_BYTES));
   }
 
@@ -113,7 +116,8 @@ final class EtcdConnection implements AutoCloseable {
     return new Responses<>(url, channel, method, request, headers, maxBytes);
   }
 
-  <Q, A extends Message> Responses<A> start(MethodDescriptor<Q, A> method, Q request, Metadata headers) {
+  <Q, A extends Message> Responses<A> start(
+      MethodDescriptor<Q, A> method, Q request, Metadata headers) {
     return new Responses<>(url, channel, method, request, headers, MAX_RESPONSE_BYTES);
   }
 

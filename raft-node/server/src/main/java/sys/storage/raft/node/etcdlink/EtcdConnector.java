@@ -1,4 +1,5 @@
 package sys.storage.raft.node.etcdlink;
+
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -81,8 +82,7 @@ final class EtcdConnector {
   Optional<String> token(EtcdConnection connection) throws CallFailure, InterruptedException {
     Optional<String> known = token;
     if (known.isEmpty() && login.isPresent()) {
-      known =
-          Optional.of(connection.logIn(login.get().user(), login.get().password()).orElse(""));
+      known = Optional.of(connection.logIn(login.get().user(), login.get().password()).orElse(""));
       token = known;
     }
     return known.filter(it -> !it.isEmpty());

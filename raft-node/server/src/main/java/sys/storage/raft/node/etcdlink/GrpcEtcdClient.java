@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.etcd.api.AlarmMember;
 import sys.storage.raft.etcd.api.AlarmRequest;
+import sys.storage.raft.etcd.api.AlarmRequest.AlarmAction;
 import sys.storage.raft.etcd.api.AlarmType;
 import sys.storage.raft.etcd.api.AuthGrpc;
 import sys.storage.raft.etcd.api.AuthRoleGetRequest;
@@ -43,7 +44,6 @@ import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.node.standby.EtcdClient;
 import sys.storage.raft.node.standby.PrimaryClient;
-import sys.storage.raft.etcd.api.AlarmRequest.AlarmAction;
 
 /** Calls an etcd cluster of release 3.4 or later over gRPC. Thread-safe. */
 public final class GrpcEtcdClient implements EtcdClient, AutoCloseable {

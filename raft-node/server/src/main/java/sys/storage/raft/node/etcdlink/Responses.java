@@ -1,6 +1,6 @@
 package sys.storage.raft.node.etcdlink;
+
 import com.google.protobuf.Message;
-import java.util.concurrent.atomic.AtomicLong;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ClientStreamTracer;
@@ -13,11 +13,12 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The responses of one call, for one reading thread. Further responses are requested only while
- * few bytes are unread, so etcd waits for a slow reader instead of filling its heap. An
- * unfinished call ends with its connection.
+ * The responses of one call, for one reading thread. Further responses are requested only while few
+ * bytes are unread, so etcd waits for a slow reader instead of filling its heap. An unfinished call
+ * ends with its connection.
  */
 final class Responses<A extends Message> {
   /** Lets the many small responses of a busy watch be taken together. */

@@ -1,4 +1,5 @@
 package sys.storage.raft.node.etcdlink;
+
 import io.grpc.Status;
 import java.io.IOException;
 import java.time.Duration;

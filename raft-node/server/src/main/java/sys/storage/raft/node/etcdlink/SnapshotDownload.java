@@ -1,4 +1,5 @@
 package sys.storage.raft.node.etcdlink;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;

@@ -1,6 +1,5 @@
 package sys.storage.raft.node.standbylink;
 
-import sys.storage.raft.node.etcdlink.GrpcEtcdClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,6 +12,7 @@ import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
+import sys.storage.raft.node.etcdlink.GrpcEtcdClient;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.UncaughtErrors;
 import sys.storage.raft.node.standby.Fencing;

@@ -39,6 +39,7 @@ class EtcdErrorsTest {
           "a temporary file is unreadable",
           "all users and roles together",
           "another store answers",
+          "etcd has issued this token",
           "hashedPassword must be",
           "members change through joint consensus",
           "not the primary",
@@ -47,6 +48,7 @@ class EtcdErrorsTest {
           "the keys of this lease exceed",
           "the member has been permanently removed",
           "the request cannot be read",
+          "this member requires authentication",
           "this node belongs to no cluster",
           "until all members are upgraded");
 
