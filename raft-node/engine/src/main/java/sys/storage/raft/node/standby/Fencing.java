@@ -1,5 +1,6 @@
 package sys.storage.raft.node.standby;
 
+import sys.storage.raft.node.state.read.ReadableState;
 import java.io.IOException;
 import java.util.Optional;
 import sys.storage.raft.node.state.lineage.EpochHistory;
@@ -67,6 +68,25 @@ public final class Fencing {
                     + " shows that it is not the former primary (%s)")
                 .formatted(doubt))
         .filter(_ -> lineage.promotion().isPresent());
+  }
+
+  /**
+   * Explains why a cluster must not become a standby of an etcd. A primary with data could never
+   * copy that etcd, and would only stop serving its clients.
+   *
+   * @return empty if the cluster may follow
+   */
+  public static Optional<String> objectionToFollowingEtcd(ReadableState state) {
+    Lineage lineage = state.lineage();
+    if (lineage.role().copies()) {
+      return Optional.empty();
+    }
+    if (lineage.etcd().isPresent()) {
+      return Optional.of(
+          "this cluster has taken over from etcd, and stays the primary: remove replicaOf, also from the manifest that was applied. To move back, use raft-node export");
+    }
+    return Optional.of("this cluster has data of its own, and stays the primary: create a new cluster to follow etcd")
+        .filter(_ -> state.revision() > 0);
   }
 
   /** The former primary's side: see {@link PrimaryClient#handOver}. */

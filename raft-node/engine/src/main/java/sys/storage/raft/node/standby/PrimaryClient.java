@@ -11,10 +11,19 @@ import sys.storage.raft.node.state.lineage.StandbyCommand.HandOver;
 public interface PrimaryClient {
 
   /** Thrown when a member of the primary is running, but does not serve the call. */
-  final class Refused extends IOException {
+  sealed class Refused extends IOException {
     @Serial private static final long serialVersionUID = 1;
 
     public Refused(String message) {
+      super(message);
+    }
+  }
+
+  /** Thrown when an etcd does not accept the credentials, or their user lacks the role root. */
+  final class LoginRefused extends Refused {
+    @Serial private static final long serialVersionUID = 1;
+
+    public LoginRefused(String message) {
       super(message);
     }
   }

@@ -25,11 +25,17 @@ final class ReplicationLag {
   synchronized void answered(PrimaryLogPage page, long askedMillis) {
     primaryRevision = page.revision();
     if (page.confirmed()) {
-      if (waiting.size() == MAX_SAMPLES) {
-        waiting.removeLast();
-      }
-      waiting.addLast(new Sample(page.epochs().id(), page.hash().appliedIndex(), askedMillis));
+      confirmed(page.epochs().id(), page.hash().appliedIndex(), page.revision(), askedMillis);
     }
+  }
+
+  /** Notes where the primary was when it was asked. An etcd's index is its revision. */
+  synchronized void confirmed(UUID epoch, long index, long revision, long askedMillis) {
+    primaryRevision = revision;
+    if (waiting.size() == MAX_SAMPLES) {
+      waiting.removeLast();
+    }
+    waiting.addLast(new Sample(epoch, index, askedMillis));
   }
 
   /**

@@ -181,6 +181,19 @@ public final class StandbyFiles implements StandbyStorage {
     }
   }
 
+  Path etcdDownload() {
+    return directory.resolve("etcd-snapshot.tmp");
+  }
+
+  /** Frees the space of a download that a crash has interrupted. */
+  public void deleteEtcdDownload() {
+    try {
+      Files.deleteIfExists(etcdDownload());
+    } catch (IOException e) {
+      log.warn("{} is not needed, but cannot be deleted: {}", etcdDownload(), e.toString());
+    }
+  }
+
   /** The file is unlinked when it is opened, so it disappears however the process ends. */
   @Override
   public Spool newSpool() throws IOException {

@@ -79,6 +79,9 @@ final class CallFailure extends IOException {
     if (isTooLarge()) {
       return new EtcdClient.TooLarge(url + ": " + description);
     }
+    if (says("authentication failed") || says("permission denied") || says("user name ")) {
+      return new PrimaryClient.LoginRefused(getMessage());
+    }
     return isAnswer() ? new PrimaryClient.Refused(getMessage()) : this;
   }
 

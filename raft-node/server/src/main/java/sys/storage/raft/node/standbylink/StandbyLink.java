@@ -1,5 +1,9 @@
 package sys.storage.raft.node.standbylink;
 
+import sys.storage.raft.node.standby.DownloadedEtcdSnapshots;
+import sys.storage.raft.node.standby.EtcdReplicator;
+import sys.storage.raft.client.admin.PromotionMode;
+import sys.storage.raft.node.standby.Replicator;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,7 +31,7 @@ import sys.storage.raft.node.tls.StandbyClientTls;
 
 /**
  * A member's thread for calls to another cluster. The leader of a standby runs a {@link
- * StandbyReplicator}. After a promotion without a hand-over, every member that has the former
+ * Replicator}. After a promotion without a hand-over, every member that has the former
  * primary's endpoints and credentials fences that cluster.
  */
 public final class StandbyLink implements AutoCloseable {
@@ -42,15 +46,17 @@ public final class StandbyLink implements AutoCloseable {
   private final StoredPrimaryAccess access;
   private final StandbyAdmission admission;
   private final MemberClusterAccess cluster;
+  private final StandbyFiles files;
   private final Semaphore wake = new Semaphore(0);
   private final Thread thread;
-  private volatile Optional<StandbyReplicator> copier = Optional.empty();
+  private volatile Optional<Replicator> copier = Optional.empty();
   private volatile Optional<HttpPrimaryClient> primary = Optional.empty();
   private volatile Optional<GrpcEtcdClient> etcd = Optional.empty();
   private String logged = "";
 
   public StandbyLink(MemberClusterAccess cluster, StandbyFiles files) {
     this.cluster = cluster;
+    this.files = files;
     this.access = new StoredPrimaryAccess(cluster.node(), files);
     this.admission = new StandbyAdmission(cluster.node(), cluster.state(), access);
     this.thread = Thread.ofVirtual().name("standby").unstarted(UncaughtErrors.reporting(this::run));
@@ -63,6 +69,7 @@ public final class StandbyLink implements AutoCloseable {
   /** Starts the thread. Call this after the member has started and before its ports open. */
   public void start() {
     admission.recovered();
+    files.deleteEtcdDownload();
     thread.start();
   }
 
@@ -82,7 +89,7 @@ public final class StandbyLink implements AutoCloseable {
         lineage.standing().version(),
         lineage.epochs().number(),
         access.get().map(PrimaryAccess::version),
-        copier.filter(_ -> lineage.role().copies()).map(StandbyReplicator::status),
+        copier.filter(_ -> lineage.role().copies()).map(Replicator::status),
         lineage.promotion().filter(_ -> lineage.standing().acceptsWrites()),
         lineage.diverged());
   }
@@ -115,6 +122,9 @@ public final class StandbyLink implements AutoCloseable {
     if (wanted.isEmpty()) {
       return Optional.of(
           "the leader has no access to the primary: call /admin/primary-access first");
+    }
+    if (wanted.get().leadsToEtcd()) {
+      return Fencing.objectionToFollowingEtcd(cluster.state());
     }
     try (var other = new HttpPrimaryClient(wanted.get(), Optional.empty())) {
       return Fencing.objectionToFollowing(cluster.state().lineage(), other);
@@ -170,16 +180,33 @@ public final class StandbyLink implements AutoCloseable {
   }
 
   private Duration copy() throws IOException, InterruptedException {
-    StandbyReplicator running = copier.orElseGet(() -> new StandbyReplicator(cluster));
-    copier = Optional.of(running);
-    Duration pause = running.step(connect(), access.promotionMode());
+    Optional<PrimaryAccess> toEtcd = access.get().filter(PrimaryAccess::leadsToEtcd);
+    // A copy of etcd is never promoted by the rules for a RaftCluster, whatever the access says.
+    Replicator running = replicator(toEtcd.isPresent() || cluster.state().lineage().followsEtcd());
+    Duration pause =
+        switch (running) {
+          case StandbyReplicator ofCluster -> ofCluster.step(connect(), access.promotionMode());
+          case EtcdReplicator ofEtcd ->
+              ofEtcd.step(
+                  toEtcd.isPresent() ? Optional.of(connectToEtcd(toEtcd.get())) : Optional.empty(),
+                  access.promotionMode() == PromotionMode.FORCED);
+        };
     Lineage lineage = cluster.state().lineage();
     if (lineage.role().copies()) {
-      logOnce(running.status().state(), "standby: " + running.status().message());
+      StandbyStatus.Copying status = running.status();
+      logOnce(status.state() + status.etcd().map(StandbyStatus.EtcdSwitch::step).orElse(""), "standby: " + status.message());
     } else {
       log.info("this cluster is now the primary of epoch {}", lineage.epochs().number());
     }
     return pause;
+  }
+
+  private Replicator replicator(boolean ofEtcd) {
+    if (copier.filter(it -> (it instanceof EtcdReplicator) == ofEtcd).isEmpty()) {
+      stopCopying();
+      copier = Optional.of(ofEtcd ? new EtcdReplicator(cluster, new DownloadedEtcdSnapshots(cluster, files)) : new StandbyReplicator(cluster));
+    }
+    return copier.orElseThrow();
   }
 
   private void logOnce(String condition, String message) {
@@ -210,7 +237,7 @@ public final class StandbyLink implements AutoCloseable {
   }
 
   private void stopCopying() {
-    copier.ifPresent(StandbyReplicator::close);
+    copier.ifPresent(Replicator::close);
     copier = Optional.empty();
   }
 

@@ -1,0 +1,177 @@
+package sys.storage.raft.node.standby;
+
+import sys.storage.raft.node.state.auth.Accounts;
+import sys.storage.raft.node.state.standby.DataTooLarge;
+import java.time.Duration;
+import sys.storage.raft.node.state.lineage.EpochHistory;
+import sys.storage.raft.node.state.standby.EtcdBatch;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
+import sys.storage.raft.node.state.lineage.EtcdSource;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.remedy.Remedy;
+import sys.storage.raft.node.state.lineage.StandbyCommand;
+import java.util.concurrent.TimeUnit;
+import java.util.UUID;
+/**
+ * Proposes etcd's revisions and leases, and notices when only a snapshot can bring the copy up to
+ * date. Each proposal names the version that the copy had before etcd was asked, so an answer that
+ * another leader has overtaken changes nothing. Not thread-safe.
+ */
+final class EtcdCopier implements AutoCloseable {
+  private static final Duration WAIT_FOR_REVISIONS = Duration.ofMillis(200);
+
+  /** All revisions of one etcd form one sequence, so the lag needs no epochs. */
+  private static final UUID EPOCH = EpochHistory.NONE.id();
+
+  private final LocalClusterAccess cluster;
+  private final ReadableState state;
+  private final EtcdLoader loader;
+  private final ReplicationLag lag;
+  private final EtcdLeaseMirror leases;
+  private Optional<EtcdClient.Watch> watch = Optional.empty();
+
+  /** The last revision that the watch has delivered, or the one before its start. */
+  private long watched;
+
+  EtcdCopier(LocalClusterAccess cluster, EtcdLoader loader, ReplicationLag lag) {
+    this.cluster = cluster;
+    this.state = cluster.state();
+    this.loader = loader;
+    this.lag = lag;
+    this.leases = new EtcdLeaseMirror(state);
+  }
+
+  /** The cluster's revision, in etcd's numbering. */
+  long revision() {
+    return EtcdRevisions.toEtcd(state.revision());
+  }
+
+  EtcdSource source() throws IOException {
+    return state.lineage().etcd().orElseThrow(() -> new IOException("the cluster has no copy of etcd"));
+  }
+
+  /**
+   * Asks for etcd's revision.
+   *
+   * @throws CopyRefused if this cluster must not copy the etcd that answers
+   */
+  EtcdClient.Head head(EtcdClient etcd) throws IOException, InterruptedException {
+    long ours = state.revision();
+    long askedMillis = TimeUnit.NANOSECONDS.toMillis(cluster.wallNanos());
+    EtcdClient.Head head = etcd.head();
+    long theirs = EtcdRevisions.fromEtcd(head.revision());
+    Optional<String> refusal = state.lineage().refusalOfEtcd(head.clusterId(), ours, theirs);
+    if (refusal.isPresent()) {
+      if (isSource(head)) {
+        // A restored etcd will reach our revision again, but with other writes.
+        loader.request("etcd's revision has gone back");
+      }
+      throw new CopyRefused(refusal.get());
+    }
+    lag.confirmed(EPOCH, theirs, theirs, askedMillis);
+    noteCopied();
+    return head;
+  }
+
+  boolean isSource(EtcdClient.Head head) {
+    return state.lineage().etcd().filter(it -> it.clusterId() == head.clusterId()).isPresent();
+  }
+
+  private void noteCopied() {
+    if (loader.reason().isEmpty()) {
+      lag.copied(EPOCH, state.revision());
+    }
+  }
+
+  /** Copies one batch of revisions if the cluster is behind, and returns whether it has caught up. */
+  boolean copyTowards(EtcdClient etcd, long target) throws IOException, InterruptedException {
+    if (revision() < target) {
+      try {
+        copyBatch(etcd);
+      } catch (EtcdClient.Compacted | EtcdClient.TooLarge e) {
+        close();
+        loader.request(String.valueOf(e.getMessage()));
+      } catch (DataTooLarge e) {
+        loader.requestAfter(e);
+        throw e;
+      }
+    }
+    return revision() >= target;
+  }
+
+  private void copyBatch(EtcdClient etcd) throws IOException, InterruptedException {
+    requireRoom();
+    long version = source().version();
+    if (watch.isEmpty() || watched != revision()) {
+      close();
+      watched = revision();
+      watch = Optional.of(etcd.watch(watched + 1));
+    }
+    List<EtcdClient.Revision> revisions = watch.orElseThrow().next(WAIT_FOR_REVISIONS);
+    var batch = new EtcdBatch();
+    leases.addNamed(etcd, revisions, batch);
+    for (EtcdClient.Revision next : revisions) {
+      if (next.number() != watched + 1) {
+        throw new EtcdClient.Compacted("etcd's watch has omitted revision " + (watched + 1));
+      }
+      batch.revision(next.number(), next.events());
+      watched = next.number();
+    }
+    propose(batch, version, EtcdRevisions.fromEtcd(watched));
+    noteCopied();
+  }
+
+  private void requireRoom() throws DataTooLarge {
+    if (state.memoryBytes() > cluster.memoryLimitBytes()) {
+      throw new DataTooLarge(
+          "etcd's data has outgrown the %d MiB that a member of this cluster has room for. %s"
+              .formatted(cluster.memoryLimitBytes() >> 20, Remedy.MORE_MEMORY.text()));
+    }
+  }
+
+  /** See {@link EtcdLeaseMirror#addChanges}. Returns whether the leases were already the same. */
+  boolean copyLeases(EtcdClient etcd, int refreshed) throws IOException, InterruptedException {
+    long version = source().version();
+    var batch = new EtcdBatch();
+    leases.addChanges(etcd, refreshed, batch);
+    boolean same = batch.isEmpty();
+    propose(batch, version, state.revision());
+    return same;
+  }
+
+  private void propose(EtcdBatch batch, long version, long reached) throws IOException, InterruptedException {
+    if (!batch.isEmpty()) {
+      long currentAt = lag.currentAt(EPOCH, reached).orElse(0);
+      for (StandbyCommand command : batch.commands(version, currentAt, cluster.newId())) {
+        cluster.execute(command);
+      }
+    }
+  }
+
+  /** Returns whether the copy has etcd's users and roles, and requests a snapshot if not. */
+  boolean checkUsers(EtcdClient etcd) throws IOException, InterruptedException {
+    EtcdClient.AuthState theirs = etcd.authState();
+    Accounts ours = state.rights().accounts();
+    // Without users there is no password to miss, and etcd may not have stored its revision yet.
+    boolean same =
+        theirs.revision().equals(OptionalLong.of(ours.revision()))
+            ? theirs.enabled() == ours.enabled()
+            : (theirs.revision().isEmpty() || ours.users().isEmpty())
+                && AccountComparison.differences(state, etcd).isEmpty();
+    if (!same) {
+      loader.request("etcd's users or roles have changed");
+    }
+    return same;
+  }
+
+  /** Ends the watch. The next batch starts another. */
+  @Override
+  public void close() {
+    watch.ifPresent(EtcdClient.Watch::close);
+    watch = Optional.empty();
+  }
+}

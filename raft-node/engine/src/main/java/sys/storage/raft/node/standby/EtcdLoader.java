@@ -1,0 +1,100 @@
+package sys.storage.raft.node.standby;
+
+import java.util.function.Consumer;
+import sys.storage.raft.node.state.standby.DataTooLarge;
+import java.time.Duration;
+import sys.storage.raft.node.state.lineage.EtcdSource;
+import java.io.IOException;
+import java.util.Optional;
+/** Loads snapshots of an etcd, with pauses that keep failing attempts cheap for it. Not thread-safe. */
+final class EtcdLoader implements AutoCloseable {
+  private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
+  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+  private static final Duration LOOK = Duration.ofMillis(200);
+
+  /** After a refusal, the next download waits this many times as long as the last one took. */
+  private static final int PAUSE_PER_DOWNLOAD = 10;
+
+  private final LocalClusterAccess cluster;
+  private final EtcdSnapshots snapshots;
+  private final Consumer<String> progress;
+  private Optional<PrimarySnapshotLoader> load = Optional.empty();
+  private Optional<String> request = Optional.empty();
+  private Optional<IOException> failure = Optional.empty();
+  private long nextNanos;
+
+  EtcdLoader(LocalClusterAccess cluster, EtcdSnapshots snapshots, Consumer<String> progress) {
+    this.cluster = cluster;
+    this.snapshots = snapshots;
+    this.progress = progress;
+    this.nextNanos = cluster.nanos();
+  }
+
+  void request(String reason) {
+    request = Optional.of(reason);
+  }
+
+  /** Only a snapshot gets past a revision that the cluster cannot hold, once its data is deleted. */
+  void requestAfter(DataTooLarge obstacle) {
+    request("etcd had data that this cluster cannot hold");
+    failure = Optional.of(obstacle);
+  }
+
+  /** Why a snapshot is needed, if one is. */
+  Optional<String> reason() {
+    return cluster.state().lineage().copiesEtcd() ? request : Optional.of("the cluster has no usable copy of etcd");
+  }
+
+  boolean isLoading() {
+    return load.isPresent();
+  }
+
+  /** Fetches a snapshot. During the pause after a failure, it throws that failure again. */
+  Duration begin(EtcdClient etcd, long clusterId) throws IOException, InterruptedException {
+    long begunNanos = cluster.nanos();
+    if (begunNanos - nextNanos < 0 && failure.isPresent()) {
+      throw failure.get();
+    }
+    // A refusal stays in the status until a snapshot shows that its cause is gone.
+    Consumer<String> shown = failure.filter(DataTooLarge.class::isInstance).isPresent() ? _ -> {} : progress;
+    shown.accept("waiting for a snapshot, because " + reason().orElse("one was requested"));
+    if (begunNanos - nextNanos < 0) {
+      return LOOK;
+    }
+    try {
+      load = Optional.of(new PrimarySnapshotLoader(cluster, snapshots.fetch(etcd, clusterId, shown)));
+    } catch (IOException e) {
+      failure = Optional.of(e);
+      long pause = (cluster.nanos() - begunNanos) * (e instanceof DataTooLarge ? PAUSE_PER_DOWNLOAD : 1);
+      nextNanos = cluster.nanos() + Math.clamp(pause, SHORTEST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos());
+      throw e;
+    }
+    failure = Optional.empty();
+    return Duration.ZERO;
+  }
+
+  /** Proposes the next part. */
+  void advance() throws IOException, InterruptedException {
+    PrimarySnapshotLoader loading = load.orElseThrow();
+    Optional<EtcdSource> before = cluster.state().lineage().etcd();
+    boolean goesOn = false;
+    try {
+      goesOn = loading.advance();
+      progress.accept(loading.progress());
+    } finally {
+      if (!goesOn) {
+        close();
+        nextNanos = cluster.nanos() + SHORTEST_PAUSE.toNanos();
+      }
+    }
+    if (!goesOn && !cluster.state().lineage().etcd().equals(before)) {
+      request = Optional.empty();
+    }
+  }
+
+  @Override
+  public void close() {
+    load.ifPresent(PrimarySnapshotLoader::close);
+    load = Optional.empty();
+  }
+}

@@ -1,0 +1,259 @@
+package sys.storage.raft.node.standby;
+
+import sys.storage.raft.node.state.lineage.ClusterRole;
+import sys.storage.raft.client.admin.StandbyStatus.Copying;
+import sys.storage.raft.node.state.standby.DataTooLarge;
+import java.time.Duration;
+import sys.storage.raft.client.settings.FeatureLevel;
+import java.io.IOException;
+import sys.storage.raft.node.state.lineage.Lineage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.Optional;
+import java.util.OptionalLong;
+import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.lineage.ReplicationPosition;
+import java.util.concurrent.TimeUnit;
+import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
+
+/**
+ * The work of a standby's leader if the primary is an etcd: it follows that etcd, and carries out or
+ * undoes a switch. A new leader continues from the replicated state and etcd's alarms.
+ *
+ * <p>One thread calls {@link #step}. Any thread may read the status.
+ */
+public final class EtcdReplicator implements Replicator {
+  private static final Logger log = LoggerFactory.getLogger(EtcdReplicator.class);
+
+  /** Lets revisions accumulate into larger batches. */
+  private static final Duration BUSY = Duration.ofMillis(50);
+
+  private static final Duration IDLE = Duration.ofMillis(200);
+  private static final Duration RETRY = Duration.ofSeconds(1);
+
+  /** The interval for what a watch does not report: leases, users and alarms. */
+  private static final Duration POLL = Duration.ofSeconds(1);
+
+  private static final int REFRESHED_LEASES = 16;
+
+  private final LocalClusterAccess cluster;
+  private final ReadableState state;
+  private final ReplicationLag lag = new ReplicationLag();
+  private final EtcdLoader loader;
+  private final EtcdCopier copier;
+  private final SwitchAlarms alarms;
+  private SwitchPreparation preparation;
+  private long roleVersion = -1;
+  private long nextPollNanos;
+  private long nextSweepNanos;
+  private OptionalLong failingSinceNanos = OptionalLong.empty();
+  private volatile Optional<EtcdHandOver> handOver = Optional.empty();
+  private volatile Report report = new Report(Copying.DISCONNECTED, "connecting to etcd");
+
+  private record Report(String state, String message) {}
+
+  public EtcdReplicator(LocalClusterAccess cluster, EtcdSnapshots snapshots) {
+    this.cluster = cluster;
+    this.state = cluster.state();
+    this.loader = new EtcdLoader(cluster, snapshots, text -> report = new Report(Copying.LOADING, text));
+    this.copier = new EtcdCopier(cluster, loader, lag);
+    this.alarms = new SwitchAlarms(cluster.id());
+    this.preparation = new SwitchPreparation(cluster, loader);
+  }
+
+  @Override
+  public Copying status() {
+    Report last = report;
+    Optional<EtcdHandOver> current = handOver;
+    Lineage lineage = state.lineage();
+    long recorded = lineage.position().map(ReplicationPosition::currentAtMillis).orElse(0L);
+    String step = switchStep(lineage, current.filter(it -> it.isOf(lineage)));
+    return new Copying(
+        last.state,
+        last.message,
+        lag.millis(recorded, TimeUnit.NANOSECONDS.toMillis(cluster.wallNanos())),
+        lag.revisions(state.revision()),
+        Optional.of(new EtcdSwitch(step, alarms.writesStopped() || step.equals(EtcdSwitch.AWAITING_SHUTDOWN))));
+  }
+
+  private String switchStep(Lineage lineage, Optional<EtcdHandOver> current) {
+    if (lineage.role() == ClusterRole.STANDBY) {
+      return mayHaveAlarm(lineage) && !alarms.areGoneAt(lineage.standing().version()) ? EtcdSwitch.UNDOING : EtcdSwitch.NONE;
+    }
+    // The take-over may have been executed since the caller read the role.
+    if (!lineage.role().copies() || (lineage.isSealed() && current.filter(EtcdHandOver::hasObjection).isEmpty())) {
+      return EtcdSwitch.AWAITING_SHUTDOWN;
+    }
+    return current.isPresent() ? EtcdSwitch.STOPPING_WRITES : EtcdSwitch.COMPARING;
+  }
+
+  private static boolean mayHaveAlarm(Lineage lineage) {
+    return lineage.etcd().isPresent() && SwitchAlarms.mayExistAt(lineage.standing().version());
+  }
+
+  /**
+   * Makes a few calls to etcd, and proposes what their answers require.
+   *
+   * @param etcd empty if this member does not have etcd's endpoints and credentials
+   * @param forced whether a switch may end while etcd answers, and even without etcd's last writes
+   * @return how long to wait before the next step
+   */
+  public Duration step(Optional<EtcdClient> etcd, boolean forced) throws InterruptedException {
+    Lineage lineage = state.lineage();
+    if (!lineage.role().copies()) {
+      return IDLE;
+    }
+    if (lineage.standing().version() != roleVersion) {
+      enter(lineage.standing().version());
+    }
+    if (etcd.isEmpty()) {
+      report = new Report(Copying.DISCONNECTED, "the leader has no access to etcd: set spec.replicaOf, or run raft-node etcd follow");
+      return RETRY;
+    }
+    try {
+      Duration pause = work(etcd.get(), lineage, forced);
+      failingSinceNanos = OptionalLong.empty();
+      return pause;
+    } catch (IOException e) {
+      fail(e);
+      boolean switching = lineage.role() == ClusterRole.PROMOTING;
+      if (switching && forced && !lineage.isSealed() && hasFailedForLong()) {
+        overrule(etcd.get());
+      }
+      return switching || alarms.writesStopped() ? IDLE : RETRY;
+    }
+  }
+
+  private void enter(long version) {
+    roleVersion = version;
+    handOver = Optional.empty();
+    preparation.close();
+    preparation = new SwitchPreparation(cluster, loader);
+    nextPollNanos = cluster.nanos();
+    nextSweepNanos = nextPollNanos;
+    failingSinceNanos = OptionalLong.empty();
+  }
+
+  private void fail(IOException failure) {
+    boolean needsPerson = failure instanceof CopyRefused || failure instanceof DataTooLarge || failure instanceof PrimaryClient.LoginRefused;
+    report = new Report(needsPerson ? Copying.REFUSED : Copying.DISCONNECTED, String.valueOf(failure.getMessage()));
+    failingSinceNanos = OptionalLong.of(failingSinceNanos.orElseGet(cluster::nanos));
+    copier.close();
+  }
+
+  private boolean hasFailedForLong() {
+    return cluster.nanos() - failingSinceNanos.orElseThrow() > PromotionAttempt.PATIENCE_NANOS;
+  }
+
+  private Duration work(EtcdClient etcd, Lineage lineage, boolean forced) throws IOException, InterruptedException {
+    if (handOver.isEmpty() && (lineage.isSealed() || findsOwnAlarm(etcd, lineage))) {
+      beginHandOver();
+    }
+    if (handOver.isPresent()) {
+      return handOver.orElseThrow().step(etcd, forced);
+    }
+    if (loader.isLoading()) {
+      loader.advance();
+      return Duration.ZERO;
+    }
+    EtcdClient.Head head = copier.head(etcd);
+    if (loader.reason().isPresent()) {
+      return beginLoad(etcd, head);
+    }
+    boolean idle = copier.revision() >= head.revision();
+    boolean caughtUp = copier.copyTowards(etcd, head.revision());
+    if (cluster.nanos() - nextPollNanos >= 0) {
+      poll(etcd);
+    }
+    if (loader.reason().isPresent()) {
+      return Duration.ZERO;
+    }
+    if (lineage.role() == ClusterRole.PROMOTING) {
+      return prepare(etcd, caughtUp, forced);
+    }
+    reportProgress("copying the revisions of the etcd cluster %x".formatted(head.clusterId()));
+    if (!caughtUp) {
+      return Duration.ZERO;
+    }
+    return idle ? IDLE : BUSY;
+  }
+
+  /**
+   * Removes the alarms of ended attempts, and returns whether an earlier leader has raised that of
+   * the current one. It keeps looking, because a delayed call can raise an alarm after an undo.
+   */
+  private boolean findsOwnAlarm(EtcdClient etcd, Lineage lineage) throws IOException, InterruptedException {
+    if (!mayHaveAlarm(lineage) || cluster.nanos() - nextSweepNanos < 0) {
+      return false;
+    }
+    boolean raised = copier.isSource(etcd.head()) && alarms.sweep(etcd, roleVersion).raised();
+    nextSweepNanos = cluster.nanos() + POLL.toNanos();
+    return raised && lineage.role() == ClusterRole.PROMOTING;
+  }
+
+  private Duration beginLoad(EtcdClient etcd, EtcdClient.Head head) throws IOException, InterruptedException {
+    if (!FeatureLevel.ETCD_PRIMARY.isActiveAt(state.featureLevel())) {
+      throw new CopyRefused(
+          "following etcd needs feature level %d, but the cluster is at level %d: upgrade all its members"
+              .formatted(FeatureLevel.ETCD_PRIMARY.number(), state.featureLevel()));
+    }
+    copier.close();
+    preparation.restart();
+    return loader.begin(etcd, head.clusterId());
+  }
+
+  private void poll(EtcdClient etcd) throws IOException, InterruptedException {
+    if (copier.checkUsers(etcd)) {
+      var unused = copier.copyLeases(etcd, REFRESHED_LEASES);
+    }
+    nextPollNanos = cluster.nanos() + POLL.toNanos();
+  }
+
+  private Duration prepare(EtcdClient etcd, boolean caughtUp, boolean forced) throws IOException, InterruptedException {
+    if (caughtUp && preparation.foundEqual()) {
+      if (!forced) {
+        preparation.requireKnownPasswords(etcd);
+      }
+      alarms.sweep(etcd, roleVersion).requireNoForeignAlarm();
+      beginHandOver();
+      return Duration.ZERO;
+    }
+    Duration pause = preparation.compare(etcd);
+    reportProgress(preparation.progress());
+    return caughtUp ? pause : Duration.ZERO;
+  }
+
+  private void beginHandOver() {
+    loader.close();
+    preparation.close();
+    handOver = Optional.of(new EtcdHandOver(cluster, copier, loader, alarms, roleVersion, this::reportProgress));
+  }
+
+  private void reportProgress(String message) {
+    report = new Report(Copying.FOLLOWING, message);
+  }
+
+  /** Takes over with what has been copied. If etcd can be reached, its writes are stopped first. */
+  private void overrule(EtcdClient etcd) throws InterruptedException {
+    try {
+      if (copier.isSource(etcd.head())) {
+        alarms.raise(etcd, roleVersion);
+      }
+    } catch (IOException e) {
+      log.warn("etcd may still accept writes, so keep all clients away from it: {}", e.getMessage());
+    }
+    try {
+      // No member calls etcd after the take-over, so nothing is left to be fenced.
+      new PromotionAttempt(cluster, roleVersion).complete(false);
+    } catch (IOException e) {
+      fail(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    loader.close();
+    copier.close();
+    preparation.close();
+  }
+}
