@@ -31,13 +31,22 @@ final class EtcdAccessOptions {
       description = "etcd's client URLs, as the members reach them.")
   private List<String> endpoints = List.of();
 
-  @Option(names = "--cacert", paramLabel = "FILE", description = "The CA of etcd's certificates.")
+  @Option(
+      names = "--cacert",
+      paramLabel = "FILE",
+      description = "The CA of etcd's certificates, as a file or as PEM text.")
   private Optional<String> authority = Optional.empty();
 
-  @Option(names = "--cert", paramLabel = "FILE", description = "A client certificate for etcd.")
+  @Option(
+      names = "--cert",
+      paramLabel = "FILE",
+      description = "A client certificate for etcd, as a file or as PEM text.")
   private Optional<String> certificate = Optional.empty();
 
-  @Option(names = "--key", paramLabel = "FILE", description = "The key of that certificate.")
+  @Option(
+      names = "--key",
+      paramLabel = "FILE",
+      description = "The key of that certificate, or - for standard input.")
   private Optional<String> key = Optional.empty();
 
   @Option(
@@ -78,14 +87,21 @@ final class EtcdAccessOptions {
       if (endpoints.isEmpty()) {
         throw new IllegalArgumentException("name etcd's client URLs with --endpoints");
       }
+      if (Stream.of(authority, certificate, key, passwordFile)
+              .filter(Optional.of("-")::equals)
+              .count()
+          > 1) {
+        throw new IllegalArgumentException(
+            "only one file can come from standard input: pass the certificates as PEM text");
+      }
       String scheme = authority.isPresent() || certificate.isPresent() ? "https://" : "http://";
       var access =
           new PrimaryAccess(
               "",
               endpoints.stream().map(it -> it.contains("://") ? it : scheme + it).toList(),
               login(),
-              authority.map(this::read),
-              certificate.map(this::read),
+              authority.map(this::certificates),
+              certificate.map(this::certificates),
               key.map(this::read));
       var unused = StandbyClientTls.context(access);
       return access.toEtcd();
@@ -130,7 +146,16 @@ final class EtcdAccessOptions {
                     "--user needs a password: pass --password-file, or set " + PASSWORD_VARIABLE));
   }
 
+  /** The image has no tar, so {@code kubectl cp} cannot bring files to a command in a pod. */
+  private String certificates(String fileOrText) {
+    return fileOrText.contains("-----BEGIN CERTIFICATE") ? fileOrText : read(fileOrText);
+  }
+
   private String read(String file) {
+    if (file.contains("-----BEGIN")) {
+      throw new IllegalArgumentException(
+          "other users can see a key on the command line: name its file, or - for standard input");
+    }
     try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
       byte[] bytes = in.readNBytes(MOST_FILE_BYTES + 1);
       if (bytes.length > MOST_FILE_BYTES) {

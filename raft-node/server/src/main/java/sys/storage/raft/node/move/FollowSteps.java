@@ -42,6 +42,9 @@ public final class FollowSteps implements Steps.Step {
     if (isPrimary && leader.status().revision() > 0) {
       throw new Failure("this cluster has data of its own: create an empty one to follow etcd");
     }
+    if (!isPrimary && leader.standby().copying().isEmpty()) {
+      throw copy.obstacle(leader); // Only that report tells the kind of the present primary.
+    }
     if (equippedTerm != leader.status().term()) {
       equip(leader);
       return false;

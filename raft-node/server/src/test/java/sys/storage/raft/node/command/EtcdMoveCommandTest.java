@@ -6,6 +6,8 @@ import static sys.storage.harness.patience.Eventually.await;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
-import sys.storage.harness.patience.FreePorts;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.Login;
 import sys.storage.raft.client.admin.AdminClient;
@@ -27,6 +28,7 @@ import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.TestCluster;
+import sys.storage.raft.node.tls.TestAuthority;
 import sys.storage.raft.node.voters.VoterChange;
 
 /** The command lines of {@code raft-node etcd}, against real members. */
@@ -44,6 +46,8 @@ class EtcdMoveCommandTest {
     "follow --endpoints=ftp://127.0.0.1:1, must have the form",
     "follow --endpoints=127.0.0.1:1 --password=pw, name etcd's user",
     "follow --endpoints=127.0.0.1:1 --user=root:pw --password=pw, only once",
+    "follow --endpoints=127.0.0.1:1 --cert=- --key=-, only one file",
+    "follow --endpoints=127.0.0.1:1 --key=-----BEGIN, name its file",
     "follow --endpoints=127.0.0.1:1 --cacert=missing.crt, cannot read missing.crt"
   })
   void wrongArgumentsAreExplained(String arguments, String message) {
@@ -63,6 +67,17 @@ class EtcdMoveCommandTest {
 
     var etcd = (EtcdAccessOptions) Objects.requireNonNull(follow.getMixins().get("etcd"));
     assertThat(etcd.access().login()).contains(new Login("root", " a:b "));
+  }
+
+  @Test
+  void aCertificateMayBeGivenAsText() throws IOException {
+    String pem = Files.readString(new TestAuthority("etcd").file(root));
+    var compare = new CommandLine(new EtcdMoveCommand.Compare());
+    compare.parseArgs("--endpoints=127.0.0.1:1", "--cacert=" + pem, "kv1");
+    var etcd = (EtcdAccessOptions) Objects.requireNonNull(compare.getMixins().get("etcd"));
+
+    assertThat(etcd.access().authority()).contains(pem);
+    assertThat(etcd.access().endpoints()).containsExactly("https://127.0.0.1:1");
   }
 
   /** A second cluster plays the etcd of the way back. */
@@ -90,9 +105,11 @@ class EtcdMoveCommandTest {
 
   @Test
   void aVoterThatJoinsGetsTheAccess() throws Exception {
-    try (var ours = TestCluster.withEtcd(root, 1)) {
+    try (var ours = TestCluster.withEtcd(root, 1);
+        var silentEtcd = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
       AdminClient leader = ours.leader().admin();
-      var access = PrimaryAccess.of("v", List.of("http://127.0.0.1:" + FreePorts.next())).toEtcd();
+      var access =
+          PrimaryAccess.of("v", List.of("http://127.0.0.1:" + silentEtcd.getLocalPort())).toEtcd();
       long epoch = ours.status().operatorEpoch();
       TestCluster.ok(
           leader.setPrimaryAccess(
