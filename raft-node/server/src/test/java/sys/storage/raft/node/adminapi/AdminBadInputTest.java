@@ -65,6 +65,11 @@ class AdminBadInputTest {
               "force-new-cluster",
               "{\"newClusterId\":\"" + NEW_CLUSTER + "\"}"));
 
+  static {
+    OWN_FIELDS.put("compare", "{\"id\":\"" + OTHER + "\"}");
+    OWN_FIELDS.put("share-primary-access", "{\"forced\":false,\"receiver\":" + NEW_MEMBER + "}");
+  }
+
   private static final List<String> CONDITIONAL =
       List.of("add-learner", "enter-joint", "leave-joint", "remove-learner");
 
@@ -166,6 +171,9 @@ class AdminBadInputTest {
         post("add-learner", body -> body.remove("member")).refused(400, "bad-request", "'member'"),
         post("add-learner", body -> body.putObject("member").put("name", "x"))
             .refused(400, "bad-request", "'member.incarnation'", "UUID"),
+        post("compare", _ -> {}).refused(409, "not-yet", "no access to an etcd"),
+        post("compare", body -> body.remove("id")).refused(400, "bad-request", "'id'"),
+        post("share-primary-access", _ -> {}).refused(409, "not-yet", "not a member"),
         named("").refused(400, "bad-request", "member name ''", "host name"),
         named("a b").refused(400, "bad-request", "'a b'", "host name"),
         named("a/b").refused(400, "bad-request", "'a/b'", "host name"),
