@@ -24,9 +24,20 @@ final class CopyProgress {
     this.nanos = nanos;
   }
 
+  /** Returns the reason to wait, or fails if a person must act. */
   NotYet obstacle(Leader leader) throws Failure {
+    NotYet reason = describe(leader);
+    if (state.equals(Copying.REFUSED)
+        && nanos.getAsLong() - stateNanos >= REFUSAL_PATIENCE.toNanos()) {
+      throw new Failure(line);
+    }
+    return reason;
+  }
+
+  NotYet describe(Leader leader) {
     Optional<Copying> reported = leader.standby().copying();
     if (reported.isEmpty()) {
+      state = "";
       return new NotYet("the leader has not called etcd yet");
     }
     Copying copying = reported.get();
@@ -35,9 +46,6 @@ final class CopyProgress {
     if (isNew) {
       state = copying.state();
       stateNanos = now;
-    }
-    if (state.equals(Copying.REFUSED) && now - stateNanos >= REFUSAL_PATIENCE.toNanos()) {
-      throw new Failure(copying.message());
     }
     String previous = line;
     if (isNew || now - lineNanos >= LINE_INTERVAL.toNanos()) {

@@ -72,10 +72,10 @@ public final class FollowSteps implements Steps.Step {
 
   private void equip(Leader leader) throws Failure, NotYet {
     int level = leader.status().featureLevel().map(NodeStatus.FeatureLevel::present).orElse(0);
-    if (level < FeatureLevel.HIGHEST) {
+    if (!FeatureLevel.ETCD_PRIMARY.isActiveAt(level)) {
       throw new NotYet(
           "the cluster reaches feature level %d once all its members run this release"
-              .formatted(FeatureLevel.HIGHEST));
+              .formatted(FeatureLevel.ETCD_PRIMARY.number()));
     }
     var request =
         new AdminRequest.SetPrimaryAccess(

@@ -37,6 +37,10 @@ record Leader(NodeStatus status, EtcdMoveApi api) {
     return EtcdRevisions.toEtcd(status.revision());
   }
 
+  boolean hasCopiedNothing() {
+    return status.revision() == 0 && standby().copying().flatMap(Copying::delayMillis).isEmpty();
+  }
+
   Optional<EtcdSwitch> etcdSwitch() {
     return standby().copying().flatMap(Copying::etcd);
   }

@@ -54,6 +54,10 @@ public final class SwitchSteps implements Steps.Step {
       finish(leader);
       return true;
     }
+    if (forced && leader.hasCopiedNothing()) {
+      throw new Failure(
+          "the cluster has copied nothing, so it would take over empty: see raft-node etcd status");
+    }
     if (leader.hasRole(StandbyStatus.STANDBY)) {
       begin(leader);
       return false;
@@ -63,7 +67,8 @@ public final class SwitchSteps implements Steps.Step {
     if (leader.etcdSwitch().isPresent()) {
       announce(leader);
     }
-    throw copy.obstacle(leader);
+    // A forced switch overrules a refusal after some time.
+    throw forced ? copy.describe(leader) : copy.obstacle(leader);
   }
 
   private void begin(Leader leader) throws Failure, NotYet {

@@ -261,7 +261,8 @@ class AdminBadInputTest {
   @ParameterizedTest
   @FieldSource("ALL_CALLS")
   void aFollowerSendsTheOperatorToTheLeader(String call) throws Exception {
-    if (List.of("bootstrap", "snapshot", "force-new-cluster").contains(call)) {
+    if (List.of("bootstrap", "snapshot", "force-new-cluster", "share-primary-access")
+        .contains(call)) {
       return; // Every member answers these.
     }
     String leader = cluster().leader().adminUri().toString();

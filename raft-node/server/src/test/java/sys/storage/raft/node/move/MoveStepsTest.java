@@ -42,6 +42,7 @@ class MoveStepsTest {
   private Optional<StandbyStatus.Promotion> promotion = Optional.empty();
   private Answer<EtcdMoveApi.EtcdAlarms> alarms =
       new Answer.Ok<>(new EtcdMoveApi.EtcdAlarms(List.of()));
+  private Optional<Long> delay = Optional.of(7L);
   private long revision;
   private long nanos;
 
@@ -110,6 +111,24 @@ class MoveStepsTest {
     nanos += Duration.ofSeconds(5).toNanos();
 
     assertThatThrownBy(() -> completes(steps)).hasMessage("the leader's words");
+  }
+
+  @Test
+  void aForcedSwitchOutlastsARefusal() throws Exception {
+    Steps.Step steps = switching(true);
+    state = Copying.REFUSED;
+    assertThat(completes(steps)).isFalse();
+    nanos += Duration.ofSeconds(10).toNanos();
+
+    assertThat(completes(steps)).isFalse();
+  }
+
+  @Test
+  void aSwitchIsNotForcedBeforeTheFirstCopy() {
+    delay = Optional.empty();
+
+    assertThatThrownBy(() -> completes(switching(true))).hasMessageContaining("copied nothing");
+    assertThat(role).isEqualTo(StandbyStatus.STANDBY);
   }
 
   @Test
@@ -225,11 +244,7 @@ class MoveStepsTest {
   private StandbyStatus standby(String name) {
     var copying =
         new Copying(
-            state,
-            "the leader's words",
-            Optional.of(7L),
-            3,
-            step.map(it -> new EtcdSwitch(it, false)));
+            state, "the leader's words", delay, 3, step.map(it -> new EtcdSwitch(it, false)));
     return new StandbyStatus(
         role,
         1,
