@@ -43,7 +43,7 @@ spec:
       keepDays: 30
   env:
     - {name: RAFT_LOG_FORMAT, value: json}
-  # The chart adds prometheus.io/scheme, to match tls.
+  # The chart adds prometheus.io/scheme, to match tls. If you name the metricsPort here, it is http.
   podAnnotations:
     prometheus.io/scrape: "true"
     prometheus.io/port: "8080"

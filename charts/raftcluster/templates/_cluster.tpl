@@ -61,6 +61,9 @@ affinity:
 {{- end }}
 
 {{- if hasKey ($spec.podAnnotations | default dict) "prometheus.io/scrape" }}
+  {{- if and $spec.metricsPort (eq (int $spec.metricsPort) (int (get $spec.podAnnotations "prometheus.io/port"))) }}
+    {{- $scheme = "http" }}
+  {{- end }}
   {{- $_ := merge $spec.podAnnotations (dict "prometheus.io/scheme" $scheme) }}
 {{- end }}
 

@@ -3,6 +3,7 @@ package sys.storage.raftcluster.operator.workload;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -88,6 +89,48 @@ class DesiredObjectsTest {
         .filteredOn(variable -> variable.getName().equals("RAFT_HISTORY_RETENTION"))
         .extracting(EnvVar::getValue)
         .containsExactly("1h");
+  }
+
+  private Container member(String spec) {
+    RaftCluster cluster = cluster();
+    cluster.setSpec(yaml.unmarshal(spec, RaftClusterSpec.class));
+    var set =
+        (StatefulSet)
+            new DesiredObjects(cluster, Optional.empty())
+                .build(ManagedObject.STATEFUL_SET, 3, DisruptionBudget.NONE);
+    return set.getSpec().getTemplate().getSpec().getContainers().getFirst();
+  }
+
+  @Test
+  void theSettingsOfTheEtcdApiAppearOnlyIfTheyAreSet() {
+    Container without = member("image: x");
+    Container with =
+        member("image: x\nmaxTxnOps: 1024\nwatchProgressNotifyInterval: 5s\nmetricsPort: 2381");
+
+    assertThat(without.getEnv())
+        .extracting(EnvVar::getName)
+        .doesNotContain(
+            "RAFT_MAX_TXN_OPS", "RAFT_WATCH_PROGRESS_NOTIFY_INTERVAL", "RAFT_METRICS_PORT");
+    assertThat(without.getPorts()).hasSize(3);
+    assertThat(with.getEnv())
+        .map(it -> it.getName() + "=" + it.getValue())
+        .contains(
+            "RAFT_MAX_TXN_OPS=1024",
+            "RAFT_WATCH_PROGRESS_NOTIFY_INTERVAL=5s",
+            "RAFT_METRICS_PORT=2381");
+    assertThat(with.getPorts())
+        .map(it -> it.getName() + "=" + it.getContainerPort())
+        .contains("metrics=2381");
+  }
+
+  @Test
+  void aFieldReplacesItsVariableInEnv() {
+    assertThat(
+            member("image: x\nmaxTxnOps: 1024\nenv: [{name: RAFT_MAX_TXN_OPS, value: '7'}]")
+                .getEnv())
+        .filteredOn(variable -> variable.getName().equals("RAFT_MAX_TXN_OPS"))
+        .extracting(EnvVar::getValue)
+        .containsExactly("1024");
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 import sys.storage.harness.patience.FreePorts;
 import sys.storage.harness.patience.Patience;
@@ -175,6 +176,7 @@ public final class TestNode implements AutoCloseable {
     settings.tlsDir = addresses.tlsDirs.getOrDefault(directory.member().name(), "");
     AtomicLong error = addresses.clockErrorMillis(directory.member().name());
     settings.wallClock = () -> Instant.now().plusMillis(error.get());
+    addresses.adjustments.getOrDefault(directory.member().name(), _ -> {}).accept(settings);
     NodeProcess process = NodeProcess.start(directory, faults, settings, options, addresses, fatal);
     addresses.put(directory.member().name(), process);
     return new TestNode(process, !settings.tlsDir.isEmpty(), addresses);
@@ -234,6 +236,7 @@ public final class TestNode implements AutoCloseable {
 
     private final ConcurrentHashMap<String, Ports> ports = new ConcurrentHashMap<>();
     private final Set<String> readReplicas = ConcurrentHashMap.newKeySet();
+    private final Map<String, Consumer<NodeSettings>> adjustments = new ConcurrentHashMap<>();
     private final Set<String> requiringAuth = ConcurrentHashMap.newKeySet();
     private volatile Optional<PeerProxy> proxy = Optional.empty();
     private volatile boolean servesEtcd;
@@ -334,6 +337,11 @@ public final class TestNode implements AutoCloseable {
     /** Lets a node be a read replica when it starts from now on. */
     public void markReadReplica(String name) {
       readReplicas.add(name);
+    }
+
+    /** Changes the settings of a member when it starts from now on. */
+    public void adjust(String name, Consumer<NodeSettings> change) {
+      adjustments.put(name, change);
     }
 
     /** Lets a member require authentication when it starts from now on. */

@@ -75,6 +75,12 @@ class NodeSettingsTest {
         wrong("--history-retention", "-1s", "--history-retention", "0s..24h"),
         wrong("--history-retention", "25h", "--history-retention", "0s..24h"),
         wrong("--history-retention", "10", "'10'", "5m"),
+        wrong("--max-txn-ops", "0", "--max-txn-ops 0", "1..65536"),
+        wrong("--max-txn-ops", "65537", "65537", "1..65536"),
+        wrong("--watch-progress-notify-interval", "99ms", "notify-interval", "100ms..24h"),
+        wrong("--watch-progress-notify-interval", "25h", "notify-interval", "100ms..24h"),
+        wrong("--metrics-port", "-1", "--metrics-port -1", "65535"),
+        wrong("--metrics-port", "2379", "--metrics-port 2379", "already used"),
         wrong("--history-revisions", "-1", "-1", "0..10000000"),
         wrong("--history-revisions", "10000001", "10000001", "0..10000000"),
         wrong("--fault-injection", "maybe", "--fault-injection", "'maybe'"),
@@ -98,6 +104,12 @@ class NodeSettingsTest {
 
     assertRefused(ended);
     assertThat(ended.err()).contains(says);
+  }
+
+  @Test
+  void theMetricsPortNeedsTheEtcdApi() {
+    assertThat(refusal("--name=n0", "--metrics-port=2381", "--etcd-port=0"))
+        .contains("--metrics-port", "--etcd-port 0");
   }
 
   @Test

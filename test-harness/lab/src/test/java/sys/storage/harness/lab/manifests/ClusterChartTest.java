@@ -81,6 +81,8 @@ class ClusterChartTest {
           spec: {tls: {secretName: own}}             | /spec/tls | {"secretName":"own"}
           spec: {tls: null}                          | /spec/tls                       | ''
           spec: {tls: null}      | /spec/podAnnotations/prometheus.io~1scheme          | "http"
+          spec: {metricsPort: 2381} | /spec/podAnnotations/prometheus.io~1scheme       | "https"
+          spec: {metricsPort: 2381, podAnnotations: {prometheus.io/port: "2381"}} | /spec/podAnnotations/prometheus.io~1scheme | "http"
           spec: {podAnnotations: null}               | /spec/podAnnotations            | ''
           spec: {replicaOf: null}                    | /spec/replicaOf                 | ''
           spec: {resources: null}                    | /spec/resources                 | ''

@@ -24,6 +24,12 @@ final class StateMutants {
             killedBy("StatesAgree"),
             server("state.keyspace.Keyspace", new CallSkipped("goingOnBy", "setLimits"))),
         mutant(
+            "a large transaction is executed at every feature level",
+            "A member of an earlier release refuses the transaction, and lacks its writes.",
+            killedBy("OldEntriesKeepTheirEffect"),
+            server(
+                "state.command.EtcdChecks", new CallGives("checkCommitted", "isActiveAt", true))),
+        mutant(
             "a transaction reads the history that its member retains",
             "A member with less memory refuses the transaction, and lacks its write.",
             killedBy("StatesAgree"),

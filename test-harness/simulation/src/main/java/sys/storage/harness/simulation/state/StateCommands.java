@@ -90,6 +90,16 @@ final class StateCommands {
     return etcd(Kind.PUT, putRequest());
   }
 
+  /** A transaction that writes so many different keys. */
+  Asked puts(int count) {
+    var txn = TxnRequest.newBuilder();
+    for (int i = 0; i < count; i++) {
+      var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("many" + i));
+      txn.addSuccess(RequestOp.newBuilder().setRequestPut(put));
+    }
+    return etcd(Kind.TXN, txn.build());
+  }
+
   Asked any(KeyValueState state) {
     long revision = state.revision();
     String user = draws.below(5) == 0 ? STRANGER : ROOT;

@@ -27,6 +27,8 @@ import sys.storage.raft.node.state.settings.ReplicatedSettings;
  *       revision. Watches on old revisions are told that those revisions were compacted.
  *   <li>RightsComeFirst: a duplicate write gets only a reply that its user is allowed to see.
  *   <li>SessionsApplyOnce: a member that restarted from a snapshot does not execute a retry again.
+ *   <li>OldEntriesKeepTheirEffect: a transaction that earlier releases refuse for its size is
+ *       refused at their feature levels.
  * </ul>
  */
 public final class StateRun {
@@ -34,6 +36,7 @@ public final class StateRun {
   private static final int MEMBERS = 3;
   private static final int ENTRIES_BEFORE = 20;
   private static final int ENTRIES = 250;
+  private static final int FORMER_MAX_OPERATIONS = 128;
 
   /** Each member retains this much more history than the one before it. */
   private static final long RETAINED_BYTES = 4_000;
@@ -74,6 +77,7 @@ public final class StateRun {
       execute(
           Entry.Kind.FEATURE_LEVEL,
           new ReplicatedSettings(FeatureLevel.REPLICATED_SETTINGS.number(), settings()));
+      executeAtFormerLimit();
       commands.users().forEach(this::execute);
       for (int i = 0; i < ENTRIES; i++) {
         step();
@@ -88,6 +92,17 @@ public final class StateRun {
    */
   private HistoryLimits settings() {
     return new HistoryLimits(draws.between(0, 40), draws.between(100, 5_000));
+  }
+
+  private void executeAtFormerLimit() {
+    int operations = FORMER_MAX_OPERATIONS + draws.below(2);
+    long before = replicas.getFirst().state().revision();
+    execute(commands.puts(operations));
+    boolean wrote = replicas.getFirst().state().revision() > before;
+    require(
+        wrote == (operations <= FORMER_MAX_OPERATIONS),
+        "OldEntriesKeepTheirEffect",
+        "earlier releases decide otherwise on " + operations + " operations");
   }
 
   private void step() {
