@@ -795,7 +795,7 @@ spec:
                 description: "Makes the cluster a read-only standby that copies another cluster, the primary. Remove the field to promote the standby"
                 properties:
                   endpoints:
-                    description: "URLs of the primary's client port, for example https://eu.example:8080"
+                    description: "URLs of the primary's client port, for example https://eu.example:8080, or http://etcd:2379 for an etcd"
                     items:
                       maxLength: 300
                       type: string
@@ -805,8 +805,15 @@ spec:
                     x-kubernetes-validations:
                     - message: "each endpoint of replicaOf must have the form https://HOST:PORT or http://HOST:PORT: put credentials in the Secret that secretName names"
                       rule: "self.all(e, e.matches(r'^https?://(([a-zA-Z0-9]([-a-zA-Z0-9]*[a-zA-Z0-9])?[.])*[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?[.]?|((25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])|\\[[0-9a-fA-F:.]+\\])(:[0-9]{1,5})?/?$'))"
+                  kind:
+                    description: "What the primary is: raftcluster (the default), or etcd for a move from a running etcd 3.4 or later. With etcd, removing replicaOf stops etcd's writes, and the cluster takes over once etcd is shut down. Until then, setting replicaOf again undoes the switch"
+                    maxLength: 16
+                    type: string
+                    x-kubernetes-validations:
+                    - messageExpression: "'kind ' + self + ' is unknown: use raftcluster or etcd'"
+                      rule: "self in ['', 'raftcluster', 'etcd']"
                   promotion:
-                    description: "What happens when replicaOf is removed and the primary does not hand over. automatic (the default): the standby takes over once the primary has not answered for 10 s. planned: the standby keeps waiting. forced: the standby takes over after 10 s, even from a primary that answers"
+                    description: "What happens when replicaOf is removed and the primary does not hand over. automatic (the default): the standby takes over once the primary has not answered for 10 s. planned: the standby keeps waiting. forced: the standby takes over after 10 s, even from a primary that answers. With kind etcd, automatic is the same as planned, and forced takes over even from an etcd that is lost or still runs"
                     maxLength: 16
                     type: string
                     x-kubernetes-validations:

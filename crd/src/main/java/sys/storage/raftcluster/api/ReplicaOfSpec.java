@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -10,7 +11,7 @@ import sys.storage.raft.client.admin.PrimaryAccess;
 /** The primary cluster that a standby copies. */
 public record ReplicaOfSpec(
     @JsonPropertyDescription(
-            "URLs of the primary's client port, for example https://eu.example:8080")
+            "URLs of the primary's client port, for example https://eu.example:8080, or http://etcd:2379 for an etcd")
         @Required
         @Size(min = 1, max = PrimaryAccess.MAX_ENDPOINTS)
         @ValidationRule(
@@ -34,13 +35,21 @@ public record ReplicaOfSpec(
                 "'secretName ' + self + ' is not the name of a Secret in the same namespace'")
         String secretName,
     @JsonPropertyDescription(
-            "What happens when replicaOf is removed and the primary does not hand over. automatic (the default): the standby takes over once the primary has not answered for 10 s. planned: the standby keeps waiting. forced: the standby takes over after 10 s, even from a primary that answers")
+            "What happens when replicaOf is removed and the primary does not hand over. automatic (the default): the standby takes over once the primary has not answered for 10 s. planned: the standby keeps waiting. forced: the standby takes over after 10 s, even from a primary that answers. With kind etcd, automatic is the same as planned, and forced takes over even from an etcd that is lost or still runs")
         @Size(max = 16)
         @ValidationRule(
             value = "self in ['', 'automatic', 'planned', 'forced']",
             messageExpression =
                 "'promotion ' + self + ' is unknown: use automatic, planned or forced'")
-        String promotion) {
+        String promotion,
+    @JsonPropertyDescription(
+            "What the primary is: raftcluster (the default), or etcd for a move from a running etcd 3.4 or later. With etcd, removing replicaOf stops etcd's writes, and the cluster takes over once etcd is shut down. Until then, setting replicaOf again undoes the switch")
+        @Size(max = 16)
+        @ValidationRule(
+            value = "self in ['', 'raftcluster', 'etcd']",
+            messageExpression = "'kind ' + self + ' is unknown: use raftcluster or etcd'")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        String kind) {
 
   /** The field is absent: the cluster is not a standby. */
   public static final ReplicaOfSpec NONE = new ReplicaOfSpec();
@@ -55,6 +64,12 @@ public record ReplicaOfSpec(
     endpoints = endpoints == null ? List.of() : List.copyOf(endpoints);
     secretName = secretName == null ? "" : secretName;
     promotion = promotion == null ? "" : promotion;
+    kind = kind == null ? "" : kind;
+  }
+
+  /** Names a primary that is a RaftCluster. */
+  public ReplicaOfSpec(List<String> endpoints, String secretName, String promotion) {
+    this(endpoints, secretName, promotion, "");
   }
 
   /** Names a primary, with the default promotion mode. */
@@ -65,6 +80,11 @@ public record ReplicaOfSpec(
   /** The value that is not serialized. */
   public ReplicaOfSpec() {
     this(List.of(), "");
+  }
+
+  /** Whether the primary is an etcd. */
+  public boolean namesEtcd() {
+    return kind.equals("etcd");
   }
 
   /** Whether the field is present. */

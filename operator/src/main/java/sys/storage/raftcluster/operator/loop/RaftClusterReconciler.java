@@ -246,7 +246,8 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
    * This also happens if the cluster is paused.
    */
   @Override
-  public DeleteControl cleanup(RaftCluster cached, Context<RaftCluster> context) {
+  public DeleteControl cleanup(RaftCluster cached, Context<RaftCluster> context)
+      throws InterruptedException {
     RaftCluster cluster = context.getClient().resource(cached).get();
     if (cluster == null || isOver(cluster, context)) {
       memory.forget(cached.getMetadata().getUid());
@@ -255,11 +256,15 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
     return DeleteControl.noFinalizerRemoval().rescheduleAfter(CONTROLLERS.toMillis());
   }
 
-  private boolean isOver(RaftCluster cluster, Context<RaftCluster> context) {
+  private boolean isOver(RaftCluster cluster, Context<RaftCluster> context)
+      throws InterruptedException {
     try {
       ClusterObjectReader objects = objects(cluster, context);
       DeletionCause cause = DeletionCause.of(cluster, objects.carrying(), context.getClient());
-      return finalizer.isOver(cluster, cause, objects.fresh());
+      KubernetesObjects fresh = objects.fresh();
+      boolean podsStay = cause != DeletionCause.USER;
+      return (podsStay || reconciliation.undoBeforeDeletion().isOver(cluster, fresh))
+          && finalizer.isOver(cluster, cause, fresh);
     } catch (KubernetesClientException e) {
       if (e.getCode() == CONFLICT || e.getCode() == NOT_FOUND) {
         return false; // Changed since it was read.

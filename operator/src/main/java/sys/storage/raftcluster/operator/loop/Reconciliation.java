@@ -116,6 +116,10 @@ public final class Reconciliation {
         .map(it -> passed(cluster, it.action(), it.outcome()));
   }
 
+  UndoBeforeDeletion undoBeforeDeletion() {
+    return new UndoBeforeDeletion(observer, executor, kubernetes, clock);
+  }
+
   private PassResult passed(RaftCluster cluster, Action action, Outcome outcome) {
     Duration underWay =
         StatusReader.progressingSince(statusOf(cluster))

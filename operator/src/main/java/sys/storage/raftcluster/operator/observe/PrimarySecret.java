@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Optional;
 import sys.storage.raft.client.Login;
 import sys.storage.raft.client.admin.PrimaryAccess;
+import sys.storage.raft.client.admin.PrimaryKind;
 import sys.storage.raft.client.admin.PromotionMode;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.ReplicaOfSpec;
@@ -44,7 +45,8 @@ public final class PrimarySecret {
               secret.flatMap(it -> text(it, "ca.crt")),
               secret.flatMap(it -> text(it, "tls.crt")),
               secret.flatMap(it -> text(it, "tls.key")),
-              promotion(spec)));
+              promotion(spec),
+              kind(spec)));
     } catch (IllegalArgumentException e) {
       // An invalid endpoint can get this far, because the CRD's validation is less strict about
       // IPv6 addresses than PrimaryAccess is.
@@ -61,6 +63,11 @@ public final class PrimarySecret {
       case "forced" -> Optional.of(PromotionMode.FORCED);
       default -> Optional.empty();
     };
+  }
+
+  /** Returns empty for the default, because earlier releases refuse the field. */
+  private static Optional<PrimaryKind> kind(ReplicaOfSpec spec) {
+    return spec.namesEtcd() ? Optional.of(PrimaryKind.ETCD) : Optional.empty();
   }
 
   private static LookupResult<PrimaryAccess> unusable(ReplicaOfSpec spec, String defect) {
@@ -109,7 +116,8 @@ public final class PrimarySecret {
             " ",
             cluster.getStatus() == null ? "" : cluster.getStatus().clusterId(),
             String.join(",", cluster.getSpec().replicaOf().endpoints())
-                + cluster.getSpec().replicaOf().promotion(),
+                + cluster.getSpec().replicaOf().promotion()
+                + (cluster.getSpec().replicaOf().namesEtcd() ? " etcd" : ""),
             secret
                 .map(Secret::getMetadata)
                 .map(it -> it.getUid() + "/" + it.getResourceVersion())

@@ -43,7 +43,7 @@ public final class Hibernation {
   /** The hibernation step once the leader has no change left to finish. */
   static Optional<Action> plan(Situation situation) {
     return situation.desired().replicas() == 0
-        ? Optional.of(stop(situation.seen()))
+        ? EtcdMove.beforeHibernation(situation.seen()).or(() -> Optional.of(stop(situation.seen())))
         : Optional.empty();
   }
 

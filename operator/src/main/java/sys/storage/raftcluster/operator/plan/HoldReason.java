@@ -44,6 +44,8 @@ public enum HoldReason {
   UPGRADE_NEEDED(StandbyReason.UPGRADE_NEEDED),
   STANDBY_CALL_FAILS(StandbyReason.STANDBY_CALL_FAILS),
   WAITING_FOR_PRIMARY(StandbyReason.WAITING_FOR_PRIMARY),
+  CANNOT_FOLLOW_ETCD(StandbyReason.CANNOT_FOLLOW_ETCD),
+  SWITCHING(StandbyReason.SWITCHING),
   PROMOTING(StandbyReason.PROMOTING);
 
   @SuppressWarnings("ImmutableEnumChecker") // Every Reason is an enum constant.
@@ -94,6 +96,7 @@ public enum HoldReason {
           AUTH_REFUSED,
           ACCESS_UNUSABLE,
           UPGRADE_NEEDED,
+          CANNOT_FOLLOW_ETCD,
           STANDBY_CALL_FAILS ->
           true;
       case PAUSED,
@@ -110,6 +113,7 @@ public enum HoldReason {
           WAITING_FOR_CERTIFICATES,
           WAITING_FOR_AUTH,
           WAITING_FOR_PRIMARY,
+          SWITCHING,
           PROMOTING ->
           false;
     };

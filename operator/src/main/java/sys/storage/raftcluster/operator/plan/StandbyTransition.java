@@ -51,11 +51,11 @@ public final class StandbyTransition {
       // and then take over from the primary.
       return accessVersion(blank).map(_ -> new Action.SetPrimaryAccess(first, Optional.empty()));
     }
-    if (!knowsStandbys(blank) && pod.outdated()) {
+    if (!canFollow(seen, blank) && pod.outdated()) {
       return Optional.of(
-          MemberPodLifecycle.restart(seen, pod, "its release does not support standby clusters"));
+          MemberPodLifecycle.restart(seen, pod, "its release does not support " + feature(seen)));
     }
-    Optional<Action.Hold> lacking = noAccess(seen).or(() -> tooOld(Stream.of(blank)));
+    Optional<Action.Hold> lacking = noAccess(seen).or(() -> tooOld(seen, Stream.of(blank)));
     if (lacking.isPresent()) {
       return Optional.of(lacking.get());
     }
@@ -74,6 +74,12 @@ public final class StandbyTransition {
   static Optional<Action> awaited(DesiredState desired, Observation seen) {
     StandbyStatus status =
         leader(seen).map(StandbyTransition::status).orElse(StandbyStatus.ORDINARY);
+    if (!desired.standby() && EtcdMove.isSwitching(seen)) {
+      return Optional.of(
+          Action.Hold.atRest(
+              HoldReason.SWITCHING,
+              "the cluster is switching from etcd: see the Promoted condition"));
+    }
     if (!desired.standby()) {
       return status.role().equals(StandbyStatus.PROMOTING)
           ? Optional.of(
@@ -105,7 +111,9 @@ public final class StandbyTransition {
             seen.answering(),
             seen.readReplicas().stream().flatMap(it -> it.node().asOptional().stream()));
     Optional<Action.Hold> lacking =
-        desired.standby() ? noAccess(seen).or(() -> tooOld(all)) : Optional.empty();
+        desired.standby()
+            ? noAccess(seen).or(() -> tooOld(seen, all)).or(() -> EtcdMove.refusal(seen))
+            : Optional.empty();
     return lacking.or(
         () ->
             needed(desired, seen).stream()
@@ -152,25 +160,34 @@ public final class StandbyTransition {
 
   private static List<Action.StandbyCall> toFollow(
       DesiredState desired, Observation seen, NodeStatus leader) {
-    if (access(seen).isEmpty()) {
+    // The undo precedes a new access, because one that forces would complete the switch instead.
+    Optional<Action.Follow> undo = EtcdMove.undo(seen);
+    if (undo.isPresent()) {
+      return List.of(undo.get());
+    }
+    if (access(seen).isEmpty() || EtcdMove.refusal(seen).isPresent()) {
       return List.of();
     }
     var calls = new ArrayList<Action.StandbyCall>();
     members(seen, leader)
         .filter(node -> mayLead(desired, leader, node))
-        .filter(node -> knowsStandbys(node) && !hasAccess(seen, node))
+        .filter(node -> canFollow(seen, node) && !hasAccess(seen, node))
         .map(node -> new Action.SetPrimaryAccess(addressee(seen, leader, node), access(seen)))
         .forEach(calls::add);
     boolean possible =
         hasAccess(seen, leader)
             && leader
                 .featureLevel()
-                .filter(it -> FeatureLevel.STANDBY_CLUSTERS.isActiveAt(it.present()))
+                .filter(it -> neededLevel(seen).isActiveAt(it.present()))
                 .isPresent();
     if (possible && !status(leader).role().equals(StandbyStatus.STANDBY)) {
-      calls.add(new Action.Follow(addressee(seen, leader, leader), status(leader).roleVersion()));
+      calls.add(follow(seen, leader));
     }
     return calls;
+  }
+
+  static Action.Follow follow(Observation seen, NodeStatus leader) {
+    return new Action.Follow(addressee(seen, leader, leader), status(leader).roleVersion());
   }
 
   private static List<Action.StandbyCall> toLead(Observation seen, NodeStatus leader) {
@@ -244,23 +261,31 @@ public final class StandbyTransition {
   }
 
   /**
-   * Waits if a node's release does not support standby clusters. The message names no member, so
+   * Waits if a node's release cannot follow this kind of primary. The message names no member, so
    * that it stays the same while the members are upgraded one by one.
    */
-  private static Optional<Action.Hold> tooOld(Stream<NodeStatus> nodes) {
-    return nodes.allMatch(StandbyTransition::knowsStandbys)
+  private static Optional<Action.Hold> tooOld(Observation seen, Stream<NodeStatus> nodes) {
+    return nodes.allMatch(node -> canFollow(seen, node))
         ? Optional.empty()
         : Optional.of(
             Action.Hold.atRest(
                 HoldReason.UPGRADE_NEEDED,
-                ("a member runs a release that does not support standby clusters: set spec.image"
+                ("a member runs a release that does not support %s: set spec.image"
                         + " to a release with feature level %d or higher")
-                    .formatted(FeatureLevel.STANDBY_CLUSTERS.number())));
+                    .formatted(feature(seen), neededLevel(seen).number())));
   }
 
-  private static boolean knowsStandbys(NodeStatus node) {
+  private static FeatureLevel neededLevel(Observation seen) {
+    return EtcdMove.isAsked(seen) ? FeatureLevel.ETCD_PRIMARY : FeatureLevel.STANDBY_CLUSTERS;
+  }
+
+  private static String feature(Observation seen) {
+    return EtcdMove.isAsked(seen) ? "following an etcd" : "standby clusters";
+  }
+
+  private static boolean canFollow(Observation seen, NodeStatus node) {
     return node.featureLevel()
-        .filter(level -> FeatureLevel.STANDBY_CLUSTERS.isActiveAt(level.highest()))
+        .filter(level -> neededLevel(seen).isActiveAt(level.highest()))
         .isPresent();
   }
 

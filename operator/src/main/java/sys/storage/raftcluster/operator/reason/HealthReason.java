@@ -58,7 +58,7 @@ public enum HealthReason implements Reason {
       "`replicas` is 0, but a voter's claim was deleted while its pod is still running."
           + " Stopping the pod would delete the disk. Revert `replicas` so that the operator can"
           + " replace the member first. Without a leader, the operator treats every pod as a"
-          + " voter's.",
+          + " voter's. A switch from etcd also delays hibernation, until it is complete or undone.",
       ReportedIn.DEGRADED),
   STORAGE_GROWTH_REFUSED(
       "StorageGrowthRefused",

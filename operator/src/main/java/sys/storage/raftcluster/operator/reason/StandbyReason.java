@@ -23,7 +23,7 @@ public enum StandbyReason implements Reason {
       "Refused",
       "The cluster at the endpoints cannot be the primary of this one, for example because"
           + " this cluster holds unrelated data. No data is overwritten. Correct the endpoints, or"
-          + " remove `spec.replicaOf` to make the cluster writable again.",
+          + " remove `spec.replicaOf` to make the cluster writable again. If the primary is an etcd, follow the message instead.",
       ReportedIn.REPLICATING,
       ReportedIn.DEGRADED),
   ACCESS_UNUSABLE(
@@ -34,7 +34,7 @@ public enum StandbyReason implements Reason {
       ReportedIn.DEGRADED),
   UPGRADE_NEEDED(
       "UpgradeNeeded",
-      "A member runs a release without standby clusters. Set `spec.image` to a newer"
+      "A member runs a release that cannot follow this kind of primary. Set `spec.image` to a newer"
           + " release. A running cluster accepts writes until the upgrade is complete.",
       ReportedIn.REPLICATING,
       ReportedIn.DEGRADED),
@@ -71,6 +71,34 @@ public enum StandbyReason implements Reason {
       "`spec.replicaOf` was removed, and the cluster refuses writes until it has taken" + " over.",
       ReportedIn.PROMOTED,
       ReportedIn.PROGRESSING),
+  SWITCHING(
+      "Switching",
+      "The cluster compares itself with etcd, stops etcd's writes, and takes the last revisions. Keep etcd running until `Promoted` has the reason `AwaitingEtcdShutdown`.",
+      ReportedIn.PROMOTED,
+      ReportedIn.PROGRESSING),
+  AWAITING_ETCD_SHUTDOWN(
+      "AwaitingEtcdShutdown",
+      "The cluster has all of etcd's data, and neither store accepts writes. [Stop etcd now](../use/moving-from-etcd.md#on-kubernetes).",
+      ReportedIn.PROMOTED,
+      ReportedIn.EVENTS),
+  SWITCH_BLOCKED(
+      "SwitchBlocked",
+      "The switch from etcd cannot go on at the moment. The message gives the cause, and says if etcd's writes are stopped. Remove the cause, or set `spec.replicaOf` again to undo the switch.",
+      ReportedIn.PROMOTED,
+      ReportedIn.DEGRADED),
+  UNDOING_SWITCH(
+      "UndoingSwitch",
+      "The switch was cancelled, but etcd may still refuse writes. The members must reach etcd to disarm their alarm.",
+      ReportedIn.REPLICATING),
+  CANNOT_FOLLOW_ETCD(
+      "CannotFollowEtcd",
+      "The cluster has taken over, or has data of its own. It keeps its role. Remove `spec.replicaOf`.",
+      ReportedIn.REPLICATING,
+      ReportedIn.DEGRADED),
+  SWITCH_ABANDONED(
+      "SwitchAbandoned",
+      "A warning that the cluster was deleted during a switch, which it could not [undo](../use/moving-from-etcd.md#undo-or-force-a-switch).",
+      ReportedIn.EVENTS),
   LOSSLESS(
       "Lossless",
       "The former primary handed over, and no write was lost. The message gives the epoch"

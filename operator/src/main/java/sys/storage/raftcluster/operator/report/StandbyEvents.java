@@ -13,7 +13,9 @@ final class StandbyEvents {
   private StandbyEvents() {}
 
   static Stream<ClusterEvent> of(RaftClusterStatus before, RaftClusterStatus after) {
-    return Stream.concat(role(before, after).stream(), diverged(before, after).stream());
+    return Stream.of(
+            role(before, after), diverged(before, after), EtcdSwitchReport.event(before, after))
+        .flatMap(Optional::stream);
   }
 
   private static Optional<ClusterEvent> role(RaftClusterStatus before, RaftClusterStatus after) {

@@ -59,7 +59,8 @@ record StandbyReport(StandbyState state, Optional<Condition> condition) {
   static Optional<HealthDiagnosis.Trouble> trouble(ReportInputs it) {
     return obstacle(it)
         .map(hold -> new HealthDiagnosis.Trouble(hold.reason().reported(), hold.text()))
-        .or(() -> of(it).condition().flatMap(StandbyReport::fencedOrRefused));
+        .or(() -> of(it).condition().flatMap(StandbyReport::fencedOrRefused))
+        .or(() -> EtcdSwitchReport.trouble(it));
   }
 
   private static Optional<HealthDiagnosis.Trouble> fencedOrRefused(Condition replicating) {
@@ -149,7 +150,7 @@ record StandbyReport(StandbyState state, Optional<Condition> condition) {
             .flatMap(NodeStatus::standby)
             .filter(status -> status.role().equals(StandbyStatus.STANDBY))
             .flatMap(StandbyStatus::copying)
-            .map(StandbyReport::copying);
+            .map(now -> EtcdSwitchReport.undoing(now).orElseGet(() -> copying(now)));
     return copying
         .or(
             () ->

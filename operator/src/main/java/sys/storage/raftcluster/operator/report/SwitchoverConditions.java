@@ -25,7 +25,12 @@ final class SwitchoverConditions {
     String role = StandbyReport.of(it).state().role();
     if (StandbyReport.copies(role)) {
       return Optional.of(
-          Conditions.condition(it, PROMOTED, waiting(leader).orElseGet(() -> promoting(role))));
+          Conditions.condition(
+              it,
+              PROMOTED,
+              EtcdSwitchReport.promoted(it)
+                  .or(() -> waiting(leader))
+                  .orElseGet(() -> promoting(role))));
     }
     if (leader.isEmpty()) {
       // Keep the previous condition with its old observedGeneration, because there is no leader to

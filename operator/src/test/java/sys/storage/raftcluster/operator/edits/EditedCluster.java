@@ -174,6 +174,10 @@ public final class EditedCluster {
     now = now.plus(time);
   }
 
+  void resetClock() {
+    now = Instant.now();
+  }
+
   private void world() throws InterruptedException {
     if (kubernetesStopped) {
       return;

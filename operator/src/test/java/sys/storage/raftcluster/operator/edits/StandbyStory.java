@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import sys.storage.harness.kubernetes.api.DeleteOptions;
 import sys.storage.harness.kubernetes.api.ResourceApi.Part;
 import sys.storage.harness.kubernetes.api.WriteOptions;
 import sys.storage.harness.kubernetes.json.Json;
@@ -54,6 +55,16 @@ public final class StandbyStory {
         USER);
   }
 
+  public void delete() {
+    cluster.api.delete(cluster.clusters, "default", "demo", DeleteOptions.PLAIN);
+    // The API server takes the time of the deletion from the real clock.
+    cluster.resetClock();
+  }
+
+  public boolean exists() {
+    return cluster.resource().isPresent();
+  }
+
   /** Makes passes until a condition has this reason. */
   public void await(String reason) throws InterruptedException {
     for (int pass = 0; pass < PATIENCE; pass++) {
@@ -86,7 +97,7 @@ public final class StandbyStory {
 
   /** The resource and all events, as text. */
   public String published() {
-    return resource().toString()
+    return cluster.resource().map(ObjectNode::toString).orElse("")
         + cluster
             .api
             .list(cluster.api.type("events"), Optional.of("default"), _ -> true)

@@ -60,6 +60,40 @@ class StandbyLifeTest {
     assertThat(story.published()).contains("\"reason\":\"Lossless\"");
   }
 
+  private void deleteDuringASwitchFromEtcd() throws InterruptedException {
+    story.standby().etcd = true;
+    // The model's rules forbid the loss of the disks.
+    story.changeSpec(spec -> spec.put("retainStorage", true));
+    story.changeSpec(spec -> spec.withObjectProperty("replicaOf").put("kind", "etcd"));
+    story.createSecret(PASSWORD);
+    story.await("Settled");
+    assertThat(story.standby().lastAccess.map(PrimaryAccess::leadsToEtcd)).contains(true);
+    story.changeSpec(spec -> spec.remove("replicaOf"));
+    story.await("AwaitingEtcdShutdown");
+    story.delete();
+  }
+
+  @Test
+  void aDeletionWaitsUntilEtcdHasItsWritesBack() throws InterruptedException {
+    deleteDuringASwitchFromEtcd();
+    story.passes(7);
+    assertThat(story.standby().role()).isEqualTo(StandbyStatus.STANDBY);
+    assertThat(story.exists()).isTrue();
+
+    story.standby().proceed(true);
+    story.passes(6);
+    assertThat(story.exists()).isFalse();
+    assertThat(story.published()).doesNotContain("SwitchAbandoned");
+  }
+
+  @Test
+  void aDeletionGoesOnWithAWarningIfEtcdIsGone() throws InterruptedException {
+    deleteDuringASwitchFromEtcd();
+    story.passes(25);
+    assertThat(story.exists()).isFalse();
+    assertThat(story.published()).contains("SwitchAbandoned", "etcdctl alarm disarm");
+  }
+
   @Test
   void aMemberThatRejectsTheAccessBlocksNothingAndCausesNoWrites() throws InterruptedException {
     story.standby().rejecting = "demo-1";

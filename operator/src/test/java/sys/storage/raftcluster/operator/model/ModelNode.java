@@ -104,11 +104,11 @@ final class ModelNode implements AdminApi, StandbyApi {
             100,
             3,
             0,
-            100,
+            world.standby.etcd ? 0 : 100,
             peers,
             "safe",
             List.copyOf(disk.violations),
-            Optional.of(new NodeStatus.FeatureLevel(7, 11)),
+            Optional.of(new NodeStatus.FeatureLevel(world.standby.etcd ? 12 : 7, 12)),
             Optional.empty(),
             Optional.ofNullable(world.tls.get(ordinal))
                 .map(mode -> new NodeStatus.Tls(mode, "2027-01-01T00:00:00Z")),

@@ -8,6 +8,7 @@ import sys.storage.raft.client.admin.AdminResult;
 import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
+import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
 import sys.storage.raft.client.admin.StandbyStatus.Promotion;
 
 /** The cluster's role as a standby or a primary, and the rules for the calls that change it. */
@@ -19,6 +20,10 @@ public final class StandbyModel {
   /** The access that a member has accepted last. */
   public Optional<PrimaryAccess> lastAccess = Optional.empty();
 
+  /** Whether the primary is an etcd. The cluster then has no data of its own. */
+  public boolean etcd;
+
+  private boolean alarm;
   private String role = StandbyStatus.PRIMARY;
   private long roleVersion;
   private long epoch;
@@ -35,20 +40,21 @@ public final class StandbyModel {
       epoch++;
       promotion = Optional.of(new Promotion(100, primaryAnswers, primaryAnswers));
     } else if (primaryAnswers) {
+      alarm = false;
       promotion = promotion.map(it -> new Promotion(it.revision(), it.lossless(), true));
     }
   }
 
   /** Another cluster takes over, if this one is a primary. */
   void fence() {
-    if (role.equals(StandbyStatus.PRIMARY)) {
+    if (role.equals(StandbyStatus.PRIMARY) && !etcd) {
       become(StandbyStatus.FENCED);
     }
   }
 
   Optional<StandbyStatus> status(Disk disk) {
     Optional<Copying> copying =
-        Optional.of(new Copying(Copying.FOLLOWING, "following", Optional.of(20L), 1))
+        Optional.of(new Copying(Copying.FOLLOWING, "following", Optional.of(20L), 1, etcdSwitch()))
             .filter(_ -> copies());
     StandbyStatus status =
         disk.blank
@@ -65,6 +71,16 @@ public final class StandbyModel {
     return Optional.of(status).filter(it -> !it.equals(StandbyStatus.ORDINARY));
   }
 
+  private Optional<EtcdSwitch> etcdSwitch() {
+    String step =
+        role.equals(StandbyStatus.PROMOTING) ? EtcdSwitch.AWAITING_SHUTDOWN : EtcdSwitch.UNDOING;
+    return Optional.of(new EtcdSwitch(alarm ? step : EtcdSwitch.NONE, alarm)).filter(_ -> etcd);
+  }
+
+  boolean hasReplacedEtcd() {
+    return etcd && promotion.isPresent();
+  }
+
   Answer<AdminResult.Standby> store(Disk disk, Optional<PrimaryAccess> access) {
     if (disk.id.name().equals(rejecting)) {
       return ModelNode.refused(Problem.BAD_REQUEST);
@@ -72,6 +88,9 @@ public final class StandbyModel {
     boolean needed = copies() || promotion.filter(it -> !it.formerFenced()).isPresent();
     if (access.isEmpty() && needed) {
       throw new Broken("AccessStaysUntilFenced", disk + " loses its access in the role " + role);
+    }
+    if (etcd && role.equals(StandbyStatus.PROMOTING) && disk.access.isPresent()) {
+      throw new Broken("UndoPrecedesAccess", disk + " gets another access during a switch");
     }
     disk.access = access.map(PrimaryAccess::version);
     lastAccess = access;
@@ -81,6 +100,9 @@ public final class StandbyModel {
   Answer<AdminResult.Standby> follow(Disk leader, AdminRequest.Follow request) {
     if (leader.access.isEmpty() || request.expectedRoleVersion() != roleVersion) {
       return ModelNode.refused(Problem.NOT_YET);
+    }
+    if (hasReplacedEtcd()) {
+      throw new Broken("SwitchIsFinal", "a cluster that has replaced etcd is to follow it again");
     }
     become(StandbyStatus.STANDBY);
     return done();
@@ -95,6 +117,7 @@ public final class StandbyModel {
     }
     if (role.equals(StandbyStatus.STANDBY)) {
       become(StandbyStatus.PROMOTING);
+      alarm = etcd;
     }
     return done();
   }

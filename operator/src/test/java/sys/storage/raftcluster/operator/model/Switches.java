@@ -1,6 +1,7 @@
 package sys.storage.raftcluster.operator.model;
 
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import sys.storage.harness.model.Specs;
 import sys.storage.raft.client.admin.StandbyStatus;
@@ -23,6 +24,7 @@ public final class Switches {
 
   public Switches(long seed) {
     random = new SplittableRandom(seed);
+    world.standby.etcd = seed % 3 == 0;
   }
 
   /**
@@ -38,6 +40,11 @@ public final class Switches {
       }
     }
     run.callFaults.calm();
+    world.standby.proceed(true);
+    if (world.standby.hasReplacedEtcd()) {
+      standby = false;
+      specify();
+    }
     for (int round = 0; round < 2; round++) {
       world.standby.proceed(true);
       for (int pass = 0; pass < 15; pass++) {
@@ -72,9 +79,15 @@ public final class Switches {
   }
 
   private void specify() {
+    Map<String, Object> primary =
+        Map.of(
+            "endpoints",
+            List.of("http://primary-" + random.nextInt(2)),
+            "kind",
+            world.standby.etcd ? "etcd" : "");
     world.specify(
         standby
-            ? Specs.standby(replicas, "http://primary-" + random.nextInt(2))
+            ? Specs.edited(Specs.replicas(replicas), Map.of("replicaOf", primary))
             : Specs.replicas(replicas));
   }
 

@@ -52,7 +52,17 @@ final class PlannerMutants {
             "the access is deleted while fencing is pending",
             "No member could tell the former primary to stop accepting writes.",
             killedBy("AccessStaysUntilFenced"),
-            in("plan.StandbyTransition", new Returns("isFencingPending", false))));
+            in("plan.StandbyTransition", new Returns("isFencingPending", false))),
+        mutant(
+            "a late undo makes the cluster follow etcd again",
+            "etcd is gone, so no store would accept writes.",
+            killedBy("SwitchIsFinal"),
+            in("plan.EtcdMove", new Returns("hasOwnData", false))),
+        mutant(
+            "the access changes before a switch is undone",
+            "An access that forces would complete the switch.",
+            killedBy("UndoPrecedesAccess"),
+            in("plan.EtcdMove", new Returns("isPromoting", false))));
   }
 
   /** The mutants that a move of storage reveals. */

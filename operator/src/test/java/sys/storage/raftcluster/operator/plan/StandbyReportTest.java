@@ -196,6 +196,55 @@ class StandbyReportTest {
         .contains("after revision 40 up to revision 44", "pod/demo-0", "/admin/diverged");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "following, comparing, false, Switching: keep etcd running, Switching",
+    "following, stopping-writes, true, Switching: keep etcd running, Switching",
+    "following, awaiting-shutdown, true, AwaitingEtcdShutdown: stop etcd now, Switching",
+    "disconnected, awaiting-shutdown, true, AwaitingEtcdShutdown: stop etcd now, Switching",
+    "refused, awaiting-shutdown, true, SwitchBlocked: the switch has stopped, SwitchBlocked",
+    "disconnected, comparing, false, SwitchBlocked: the switch has not stopped, SwitchBlocked"
+  })
+  void aSwitchSaysWhetherEtcdMayBeStopped(
+      String state, String step, boolean writesStopped, String promoted, String upToDate) {
+    StandbyScene scene =
+        new StandbyScene().switching(state, step, writesStopped).withoutReplicaOf();
+    assertThat(condition("Promoted", scene)).startsWith("False " + promoted);
+    assertThat(condition("UpToDate", scene)).startsWith("False " + upToDate);
+  }
+
+  @Test
+  void theRequestToStopEtcdIsOneEvent() {
+    StandbyScene scene =
+        new StandbyScene().switching(FOLLOWING, "awaiting-shutdown", true).withoutReplicaOf();
+    report(scene);
+    report(scene);
+    assertThat(events).containsExactly("Normal AwaitingEtcdShutdown");
+  }
+
+  @Test
+  void theRequestToStopEtcdIsWithdrawnWithoutALeader() {
+    report(new StandbyScene().switching(FOLLOWING, "awaiting-shutdown", true).withoutReplicaOf());
+    assertThat(condition("Promoted", new StandbyScene(new Scene().leaderless()).withoutReplicaOf()))
+        .startsWith("False Switching");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"undoing, False UndoingSwitch, False", "none, True Following, True"})
+  void anUndoLastsUntilEtcdHasItsWritesBack(String step, String replicating, String upToDate) {
+    StandbyScene scene =
+        new StandbyScene().switching(FOLLOWING, step, false).role(StandbyStatus.STANDBY);
+    assertThat(condition("Replicating", scene)).startsWith(replicating);
+    assertThat(condition("UpToDate", scene)).startsWith(upToDate);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Replicating, False", "Degraded, True", "UpToDate, False"})
+  void anUndoThatComesTooLateIsReported(String type, String status) {
+    assertThat(condition(type, new StandbyScene().ofEtcd().allStore().promoted(true, true)))
+        .startsWith(status + " CannotFollowEtcd");
+  }
+
   @Test
   void eachChangeOfRoleIsOneEvent() {
     for (StandbyScene scene :

@@ -26,6 +26,7 @@ final class StandbyScene {
   private boolean asked = true;
   private String role = StandbyStatus.PRIMARY;
   private long roleVersion;
+  private long revision;
   private Optional<StandbyStatus.Copying> copying = Optional.empty();
   private Optional<StandbyStatus.Promotion> promotion = Optional.empty();
   private Optional<StandbyStatus.Diverged> diverged = Optional.empty();
@@ -42,6 +43,24 @@ final class StandbyScene {
     asked = false;
     access = ObservedPrimary.NONE.access();
     return this;
+  }
+
+  StandbyScene ofEtcd() {
+    access = new LookupResult.Value<>(ACCESS.toEtcd());
+    return level(12, 12);
+  }
+
+  StandbyScene atRevision(long other) {
+    revision = other;
+    return this;
+  }
+
+  StandbyScene switching(String state, String step, boolean writesStopped) {
+    var etcd = Optional.of(new StandbyStatus.EtcdSwitch(step, writesStopped));
+    copying =
+        Optional.of(
+            new StandbyStatus.Copying(state, "the leader's words", Optional.of(5L), 0, etcd));
+    return ofEtcd().atRevision(50).role(StandbyStatus.PROMOTING).allStore();
   }
 
   StandbyScene withoutSecret() {
@@ -163,7 +182,7 @@ final class StandbyScene {
                 it.lastIndex(),
                 it.lastTerm(),
                 it.snapshotIndex(),
-                it.revision(),
+                revision,
                 it.peers(),
                 it.mode(),
                 it.violations(),

@@ -2,6 +2,7 @@ package sys.storage.raftcluster.operator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.raft.client.admin.StandbyStatus.Copying.FOLLOWING;
+import static sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch.AWAITING_SHUTDOWN;
 import static sys.storage.raft.client.admin.StandbyStatus.FENCED;
 import static sys.storage.raft.client.admin.StandbyStatus.PRIMARY;
 import static sys.storage.raft.client.admin.StandbyStatus.PROMOTING;
@@ -200,6 +201,49 @@ class StandbyTransitionTest {
   void aFencedClusterIsNeverPromoted() {
     assertThat(new StandbyScene().role(FENCED).withoutReplicaOf().plan())
         .isEqualTo(new Action.Settled());
+  }
+
+  @Test
+  void anEmptyClusterFollowsEtcdFromFeatureLevel12On() {
+    StandbyScene scene = new StandbyScene().ofEtcd().allStore();
+    holds(scene.level(11, 12), HoldReason.WAITING_FOR_PRIMARY);
+    assertThat(scene.level(12, 12).plan()).isEqualTo(new Action.Follow(LEADER, 0));
+  }
+
+  @Test
+  void aReleaseThatCannotFollowEtcdIsNotBootstrapped() {
+    holds(notBootstrapped().ofEtcd().level(0, 11), HoldReason.UPGRADE_NEEDED);
+  }
+
+  @Test
+  void aClusterWithDataDoesNotFollowEtcd() {
+    assertThat(new StandbyScene().ofEtcd().atRevision(1).plan()).isEqualTo(new Action.Settled());
+  }
+
+  @Test
+  void aSwitchIsUndoneBeforeTheAccessChanges() {
+    assertThat(
+            new StandbyScene()
+                .switching(FOLLOWING, AWAITING_SHUTDOWN, true)
+                .stores("v1", 0, 1, 2)
+                .plan())
+        .isEqualTo(new Action.Follow(LEADER, 4));
+  }
+
+  @Test
+  void aSwitchIsUndoneWithoutTheSecret() {
+    assertThat(
+            new StandbyScene().switching(FOLLOWING, AWAITING_SHUTDOWN, true).withoutSecret().plan())
+        .isEqualTo(new Action.Follow(LEADER, 4));
+  }
+
+  @Test
+  void aClusterDoesNotHibernateDuringASwitch() {
+    holds(
+        new StandbyScene(new Scene().wanted(0))
+            .switching(FOLLOWING, AWAITING_SHUTDOWN, true)
+            .withoutReplicaOf(),
+        HoldReason.HIBERNATION_REFUSED);
   }
 
   @Test

@@ -95,6 +95,8 @@ final class ResourceApiTest {
         Arguments.of(
             "{replicaOf: {endpoints: ['http://eu']}, safetyMode: unsafe-no-joint, acknowledgeUnsafe: true}",
             "replicaOf cannot be used with safetyMode unsafe-no-joint"),
+        Arguments.of(
+            "replicaOf: {endpoints: ['http://eu'], kind: Etcd}", "use raftcluster or etcd"),
         Arguments.of("tls: {}", "tls needs exactly one of secretName"),
         Arguments.of("tls: {secretName: a, selfSigned: true}", "tls needs exactly one of"),
         Arguments.of(
@@ -108,6 +110,7 @@ final class ResourceApiTest {
         Arguments.of("replicas: 9"),
         Arguments.of("replicaOf: {endpoints: ['https://eu-1.example:8080/'], secretName: eu}"),
         Arguments.of("replicaOf: {endpoints: ['http://127.1.0.2:8080', 'http://[fd00::1]:8080']}"),
+        Arguments.of("replicaOf: {endpoints: ['http://etcd:2379'], kind: etcd}"),
         Arguments.of("tls: {selfSigned: true}"),
         Arguments.of("tls: {secretName: mine, clientCertificates: true}"),
         Arguments.of("electionTimeoutMs: 100"),
