@@ -42,6 +42,12 @@ public final class Lessor {
   /** The longest time that clients get to renew, after the leader could not renew leases. */
   private static final long LONGEST_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /**
+   * After SIGTERM, etcd closes its port at once, but renews leases on open streams for five seconds
+   * plus two election timeouts. This time covers election timeouts of up to five seconds.
+   */
+  private static final long ETCD_SHUTDOWN_NANOS = TimeUnit.SECONDS.toNanos(15);
+
   /** The most leases in a batch of revocations. */
   private static final int BATCH_LEASES = 256;
 
@@ -65,6 +71,8 @@ public final class Lessor {
 
   /** The deadlines reflect the grants and revocations up to this position. */
   private volatile LeaseJournal.Position followed = LeaseJournal.Position.NONE;
+
+  private volatile OptionalLong followedEtcdNanos = OptionalLong.empty();
 
   /** The leases in the replicated state. */
   public interface Leases {
@@ -102,6 +110,9 @@ public final class Lessor {
 
   /** Revokes the expired leases, if the member is the leader. Calls must not overlap. */
   public void look(RaftMember member) {
+    if (member.admission().followsEtcd()) {
+      followedEtcdNanos = OptionalLong.of(clock.nanos());
+    }
     CoreStatus status = member.status();
     if (status.role() != Role.LEADER) {
       return;
@@ -112,7 +123,7 @@ public final class Lessor {
       // A revocation of an earlier term may wait for an index that an idle log never reaches.
       List.copyOf(ending.values()).forEach(revocation -> revocation.complete(false));
     }
-    if (member.admission().writeRefusal().isPresent()) {
+    if (member.admission().writeRefusal().isPresent() || etcdMayStillRenew()) {
       // Track no deadlines while writes are refused, as in a standby cluster. Each lease then
       // starts with its full TTL when the standby is promoted.
       followed = LeaseJournal.Position.NONE;
@@ -125,6 +136,11 @@ public final class Lessor {
     long now = clock.nanos();
     deadlines.look(changed, term, now);
     expire(member, nextBatch(now), term, now);
+  }
+
+  private boolean etcdMayStillRenew() {
+    OptionalLong since = followedEtcdNanos;
+    return since.isPresent() && clock.nanos() - since.getAsLong() < ETCD_SHUTDOWN_NANOS;
   }
 
   private List<Long> grantedOrTracked() {

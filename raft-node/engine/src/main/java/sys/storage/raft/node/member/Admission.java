@@ -22,6 +22,11 @@ public interface Admission {
     return Optional.empty();
   }
 
+  /** Whether the cluster is a standby of an etcd, and has not taken over yet. */
+  default boolean followsEtcd() {
+    return false;
+  }
+
   /** Whether the cluster is about to replace an etcd, so that a refused call had better wait. */
   default boolean switchesFromEtcd() {
     return false;

@@ -94,11 +94,11 @@ public final class StandbyAdmission implements Admission {
     };
   }
 
-  /** Whether the cluster is a standby of an etcd, and has not taken over yet. */
+  @Override
   public boolean followsEtcd() {
     Lineage lineage = state.lineage();
     return (lineage.role().copies() || isNewStandby(lineage))
-        && access.get().filter(PrimaryAccess::leadsToEtcd).isPresent();
+        && access.get().map(PrimaryAccess::leadsToEtcd).orElseGet(lineage::followsEtcd);
   }
 
   @Override
