@@ -19,6 +19,7 @@ import sys.storage.raft.node.state.history.RevisionTimes;
 import sys.storage.raft.node.state.keyspace.HistoryCompactor;
 import sys.storage.raft.node.state.lineage.EtcdSource;
 import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.standby.DataTooLarge;
 
 /**
  * Turns etcd's snapshot into the body of a snapshot that a standby loads. The body has etcd's
@@ -29,9 +30,6 @@ public final class EtcdConversion implements Closeable {
 
   /** A member retains history in a quarter of its memory at most. */
   private static final int HISTORY_PART = 4;
-
-  /** About how much larger a key is in a member's memory than in a snapshot. */
-  private static final int KEY_OVERHEAD_BYTES = 24;
 
   private static final int SLICE_BYTES = 64 << 10;
 
@@ -60,7 +58,7 @@ public final class EtcdConversion implements Closeable {
     this.file = file;
     this.changes = file.index().changes();
     this.keys = file.index().cursor();
-    this.memoryBytes = file.index().bodyBytes() + file.keys() * KEY_OVERHEAD_BYTES;
+    this.memoryBytes = file.index().memoryBytes();
     changes.shrinkTo(Math.max(0, target.memoryLimitBytes - memoryBytes));
     long oldest = changes.oldestWithin(target.limits);
     var compacted = OptionalLong.of(EtcdRevisions.fromEtcd(file.compactedRevision()));
@@ -82,18 +80,29 @@ public final class EtcdConversion implements Closeable {
   /**
    * Verifies and scans the file, which must stay in place until the conversion is closed.
    *
-   * @throws sys.storage.raft.node.state.standby.DataTooLarge if a key, a value or the users exceed
-   *     this store's limits
+   * @throws DataTooLarge if a key, a value or the users exceed this store's limits
    * @throws IOException if the file is damaged
    */
   public static EtcdConversion open(Path path, Target target, ProgressListener progress)
       throws IOException {
-    EtcdFile file = EtcdFile.open(path, target.memoryLimitBytes / HISTORY_PART, progress);
+    EtcdFile file = scan(path, target, progress);
     try {
       return new EtcdConversion(file, target);
     } catch (IOException | RuntimeException failure) {
       file.close();
       throw failure;
+    }
+  }
+
+  private static EtcdFile scan(Path path, Target target, ProgressListener progress)
+      throws IOException {
+    try {
+      return EtcdFile.open(path, target.memoryLimitBytes / HISTORY_PART, progress);
+    } catch (IllegalStateException e) {
+      if (e.getCause() instanceof OutOfMemoryError) {
+        throw new DataTooLarge("the leader cannot sort etcd's keys: " + e.getMessage());
+      }
+      throw e;
     }
   }
 

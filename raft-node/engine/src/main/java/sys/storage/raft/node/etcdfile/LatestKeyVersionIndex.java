@@ -44,6 +44,9 @@ final class LatestKeyVersionIndex implements ImportedState.Keys, AutoCloseable {
    */
   private static final long MOST_REVISION = Long.MAX_VALUE / 2;
 
+  /** About what a member's index needs for a key, besides the key itself. */
+  private static final int INDEXED_BYTES = 24;
+
   private static final int NAMED = 5;
 
   private final BoltFile file;
@@ -55,6 +58,7 @@ final class LatestKeyVersionIndex implements ImportedState.Keys, AutoCloseable {
 
   private final RecentChangeIndex changes;
   private long bodyBytes;
+  private long memoryBytes;
   private long size;
   private long revision = EtcdRevisions.FIRST;
 
@@ -101,6 +105,11 @@ final class LatestKeyVersionIndex implements ImportedState.Keys, AutoCloseable {
     return bodyBytes;
   }
 
+  /** Estimates the size of the keys in a member's memory. */
+  long memoryBytes() {
+    return memoryBytes;
+  }
+
   /** Returns the changes that led to the newest versions. */
   RecentChangeIndex changes() {
     return changes;
@@ -129,7 +138,8 @@ final class LatestKeyVersionIndex implements ImportedState.Keys, AutoCloseable {
     index(
         found.key(),
         deletes,
-        new VersionLocation(entry.valueAt(), entry.valueBytes(), found.valueBytes()));
+        new VersionLocation(
+            entry.valueAt(), entry.valueBytes(), found.valueBytes(), found.lease() != 0));
   }
 
   private void index(byte[] key, boolean deletes, VersionLocation location) {
@@ -137,21 +147,26 @@ final class LatestKeyVersionIndex implements ImportedState.Keys, AutoCloseable {
     Optional<VersionLocation> replaced =
         number.isPresent() ? Optional.of(locationOf(number.getAsInt())) : Optional.empty();
     changes.add(EtcdRevisions.fromEtcd(revision), key.length, deletes, location, replaced);
-    if (replaced.isPresent()) {
-      size--;
-      bodyBytes -= SnapshotBody.Writer.keyBytes(key.length, replaced.get().valueBytes());
-    }
+    replaced.ifPresent(it -> count(-1, key.length, it));
     if (deletes) {
       return;
     }
-    size++;
-    bodyBytes += SnapshotBody.Writer.keyBytes(key.length, location.valueBytes());
+    count(1, key.length, location);
     if (number.isPresent()) {
       locations.overwrite((long) number.getAsInt() * VersionLocation.BYTES, location.encode());
     } else {
       numbers.put(key, Math.toIntExact(locations.end() / VersionLocation.BYTES));
       locations.append(location.encode(), VersionLocation.BYTES);
     }
+  }
+
+  private void count(int sign, int keyBytes, VersionLocation location) {
+    long bytes = SnapshotBody.Writer.keyBytes(keyBytes, location.valueBytes());
+    size += sign;
+    bodyBytes += sign * bytes;
+    // A member indexes a key a second time under its lease.
+    memoryBytes +=
+        sign * (bytes + INDEXED_BYTES + (location.hasLease() ? keyBytes + INDEXED_BYTES : 0));
   }
 
   private VersionLocation locationOf(int number) {

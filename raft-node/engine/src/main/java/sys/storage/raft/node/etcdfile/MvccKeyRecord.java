@@ -15,7 +15,7 @@ import sys.storage.raft.etcd.api.KeyValue;
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 record MvccKeyRecord(
-    byte[] key, long createRevision, long modRevision, long version, long valueBytes) {
+    byte[] key, long createRevision, long modRevision, long version, long valueBytes, long lease) {
 
   private static final int BUFFER_BYTES = 512;
 
@@ -27,12 +27,14 @@ record MvccKeyRecord(
     long modRevision = 0;
     long version = 0;
     long valueBytes = 0;
+    long lease = 0;
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       switch (WireFormat.getTagFieldNumber(tag)) {
         case KeyValue.KEY_FIELD_NUMBER -> key = in.readByteArray();
         case KeyValue.CREATE_REVISION_FIELD_NUMBER -> createRevision = in.readInt64();
         case KeyValue.MOD_REVISION_FIELD_NUMBER -> modRevision = in.readInt64();
         case KeyValue.VERSION_FIELD_NUMBER -> version = in.readInt64();
+        case KeyValue.LEASE_FIELD_NUMBER -> lease = in.readInt64();
         case KeyValue.VALUE_FIELD_NUMBER -> {
           valueBytes = in.readUInt32();
           in.skipRawBytes((int) valueBytes);
@@ -42,6 +44,6 @@ record MvccKeyRecord(
         }
       }
     }
-    return new MvccKeyRecord(key, createRevision, modRevision, version, valueBytes);
+    return new MvccKeyRecord(key, createRevision, modRevision, version, valueBytes, lease);
   }
 }

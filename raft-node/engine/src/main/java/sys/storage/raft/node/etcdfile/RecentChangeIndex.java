@@ -29,10 +29,10 @@ final class RecentChangeIndex implements AutoCloseable {
   /** About how much larger a change is in a member's memory than in a snapshot. */
   private static final int OVERHEAD_BYTES = 24;
 
-  /** Limits the index to 45 MB. */
+  /** Limits the index to less than 50 MB. */
   private static final int MAX_CHANGES = 1_000_000;
 
-  private static final VersionLocation NOWHERE = new VersionLocation(0, 0, 0);
+  private static final VersionLocation NOWHERE = new VersionLocation(0, 0, 0, false);
 
   private final ByteRing slots = new ByteRing();
   private final long roomBytes;

@@ -18,9 +18,9 @@ import sys.storage.raft.node.state.offheap.ByteRing;
  * @param bytes the length of that message
  * @param valueBytes the length of the value in that message
  */
-record VersionLocation(long at, long bytes, long valueBytes) {
+record VersionLocation(long at, long bytes, long valueBytes, boolean hasLease) {
 
-  static final int BYTES = Long.BYTES + 2 * Integer.BYTES;
+  static final int BYTES = Long.BYTES + 2 * Integer.BYTES + 1;
 
   private static final int MAX_BUFFER_BYTES = 64 << 10;
 
@@ -29,6 +29,7 @@ record VersionLocation(long at, long bytes, long valueBytes) {
         .putLong(at)
         .putInt((int) bytes)
         .putInt((int) valueBytes)
+        .put((byte) (hasLease ? 1 : 0))
         .array();
   }
 
@@ -36,7 +37,8 @@ record VersionLocation(long at, long bytes, long valueBytes) {
     return new VersionLocation(
         ring.number(position, Long.BYTES),
         ring.number(position + Long.BYTES, Integer.BYTES),
-        ring.number(position + Long.BYTES + Integer.BYTES, Integer.BYTES));
+        ring.number(position + Long.BYTES + Integer.BYTES, Integer.BYTES),
+        ring.number(position + BYTES - 1, 1) != 0);
   }
 
   byte[] readKey(BoltFile file) throws IOException {
