@@ -29,11 +29,15 @@ final class StandbyCopyExecutor {
   private final StandbyStorage storage;
   private final EtcdCopyExecutor etcd;
 
-  StandbyCopyExecutor(StoredData data, PartialPrimarySnapshot arriving, StandbyStorage storage, EtcdCopyExecutor etcd) {
+  StandbyCopyExecutor(
+      StoredData data,
+      PartialPrimarySnapshot arriving,
+      StandbyStorage storage,
+      EtcdCopyExecutor etcd) {
     this.data = data;
     this.arriving = arriving;
     this.storage = storage;
- this.etcd = etcd;
+    this.etcd = etcd;
   }
 
   /** Returns the lineage after the command. */
@@ -101,7 +105,7 @@ final class StandbyCopyExecutor {
           StandbyCommand.StandbySeen _,
           StandbyCommand.StandbyCalled _,
           StandbyCommand.OfEtcd _,
- StandbyCommand.Copying _ ->
+          StandbyCommand.Copying _ ->
           owner;
     };
   }

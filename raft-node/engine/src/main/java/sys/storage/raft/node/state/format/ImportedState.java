@@ -1,6 +1,5 @@
 package sys.storage.raft.node.state.format;
 
-import sys.storage.raft.node.state.lineage.EtcdSource;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.RetainedHistory;
 import sys.storage.raft.node.state.keyspace.HistoryCompactor;
+import sys.storage.raft.node.state.lineage.EtcdSource;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.session.Retention;
 import sys.storage.raft.node.state.session.SessionTable;
@@ -53,26 +53,42 @@ public record ImportedState(
   }
 
   private void write(DataOutputStream body, Lineage lineage) throws IOException {
-    var reach = new HistoryCompactor.Reach(revision, revision, HistoryLimits.DEFAULTS, true, OptionalLong.of(revision));
-    SnapshotBody.Writer out = start(body, FeatureLevel.HIGHEST, reach, RetainedHistory.Saved.from(revision), lineage);
+    var reach =
+        new HistoryCompactor.Reach(
+            revision, revision, HistoryLimits.DEFAULTS, true, OptionalLong.of(revision));
+    SnapshotBody.Writer out =
+        start(body, FeatureLevel.HIGHEST, reach, RetainedHistory.Saved.from(revision), lineage);
     keys.forEach(out::key);
     out.end(Optional.empty());
   }
 
   /**
-   * Writes the head, the users and the leases. The caller adds the changes after {@code retained.first()}, the keys and the end.
+   * Writes the head, the users and the leases. The caller adds the changes after {@code
+   * retained.first()}, the keys and the end.
    */
-  public SnapshotBody.Writer start(DataOutputStream body, int level, HistoryCompactor.Reach reach, RetainedHistory.Saved retained, Lineage lineage) throws IOException {
+  public SnapshotBody.Writer start(
+      DataOutputStream body,
+      int level,
+      HistoryCompactor.Reach reach,
+      RetainedHistory.Saved retained,
+      Lineage lineage)
+      throws IOException {
     var table = new SessionTable(Retention.BY_LEVEL);
     table.raise(level);
     var sessions = new ByteArrayOutputStream();
     table.writeTo(new DataOutputStream(sessions));
 
     var out = new SnapshotBody.Writer(body, SnapshotBody.version(level));
-    out.start(revision, reach, retained, retained.first() + 1, sessions.toByteArray(), lineage,
+    out.start(
+        revision,
+        reach,
+        retained,
+        retained.first() + 1,
+        sessions.toByteArray(),
+        lineage,
         ClusterSecret.NONE);
     out.accounts(accounts);
     out.leases(leases);
- return out;
+    return out;
   }
 }

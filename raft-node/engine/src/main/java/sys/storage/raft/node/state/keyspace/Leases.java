@@ -86,7 +86,9 @@ public final class Leases implements AutoCloseable {
     journal.add(id);
   }
 
-  /** Grants each lease that has keys but does not exist, for one second, so that its keys expire. */
+  /**
+   * Grants each lease that has keys but does not exist, for one second, so that its keys expire.
+   */
   public void grantMissing() {
     if (keys.isEmpty()) {
       return;

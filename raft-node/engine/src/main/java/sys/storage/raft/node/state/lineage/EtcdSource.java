@@ -1,16 +1,20 @@
 package sys.storage.raft.node.state.lineage;
 
 import java.io.DataInput;
-import java.util.List;
-import java.util.ArrayList;
-import java.io.IOException;
 import java.io.DataOutput;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * The etcd from which a cluster copies its data, or from which it has taken over.
  *
  * @param clusterId etcd's cluster ID
- * @param version increases with each command that changes the copy or the seal. A command names the version that the leader saw before it asked etcd, so a deposed leader's findings have no effect
- * @param sealed whether etcd's writes are stopped, and the copy is complete. A sealed copy does not change
+ * @param version increases with each command that changes the copy or the seal. A command names the
+ *     version that the leader saw before it asked etcd, so a deposed leader's findings have no
+ *     effect
+ * @param sealed whether etcd's writes are stopped, and the copy is complete. A sealed copy does not
+ *     change
  * @param memberUrls the client URLs that etcd's members advertised at the latest seal
  */
 public record EtcdSource(long clusterId, long version, boolean sealed, List<String> memberUrls) {

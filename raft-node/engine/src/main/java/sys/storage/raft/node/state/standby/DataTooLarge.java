@@ -1,10 +1,11 @@
 package sys.storage.raft.node.state.standby;
 
 import com.google.protobuf.TextFormat;
-import java.io.Serial;
-import sys.storage.raft.node.state.command.Value;
-import sys.storage.raft.node.state.command.Key;
 import java.io.IOException;
+import java.io.Serial;
+import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.Value;
+
 /** Thrown when etcd has data that exceeds a limit of this store. The message names the data. */
 public final class DataTooLarge extends IOException {
 

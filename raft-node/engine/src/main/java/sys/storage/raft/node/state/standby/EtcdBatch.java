@@ -1,19 +1,23 @@
 package sys.storage.raft.node.state.standby;
 
-import sys.storage.raft.node.state.command.Key;
-import sys.storage.raft.etcd.api.Event;
-import java.util.UUID;
-import sys.storage.raft.node.state.lineage.StandbyCommand;
-import java.util.List;
-import java.util.ArrayList;
-import sys.storage.raft.node.state.command.Value;
+import com.google.protobuf.ByteString;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import sys.storage.raft.etcd.api.Event;
+import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.lineage.StandbyCommand;
+
 /**
- * Collects revisions of etcd and changes of its leases, which one log entry then makes visible. {@link EtcdBatchReader} executes them. Not thread-safe.
+ * Collects revisions of etcd and changes of its leases, which one log entry then makes visible.
+ * {@link EtcdBatchReader} executes them. Not thread-safe.
  *
- * <p>Each item starts with its kind (1 byte). A grant has the lease and its TTL, and a revocation the lease (8 each). A revision has its number in etcd's numbering (8), the number of its events (4), and each event as its length (4) and etcd's message.
+ * <p>Each item starts with its kind (1 byte). A grant has the lease and its TTL, and a revocation
+ * the lease (8 each). A revision has its number in etcd's numbering (8), the number of its events
+ * (4), and each event as its length (4) and etcd's message.
  */
 public final class EtcdBatch {
 
@@ -66,7 +70,11 @@ public final class EtcdBatch {
     if (!DataTooLarge.fits(key.size(), valueBytes)) {
       throw new DataTooLarge(
           "etcd's revision %d has a key that is too large for this store, which allows %d bytes per key and %d per value: %s. Delete or shrink it in etcd"
-              .formatted(revision, Key.MAX_BYTES, Value.MAX_BYTES, DataTooLarge.describe(key.toByteArray(), valueBytes)));
+              .formatted(
+                  revision,
+                  Key.MAX_BYTES,
+                  Value.MAX_BYTES,
+                  DataTooLarge.describe(key.toByteArray(), valueBytes)));
     }
   }
 

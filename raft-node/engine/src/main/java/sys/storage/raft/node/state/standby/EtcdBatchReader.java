@@ -1,13 +1,14 @@
 package sys.storage.raft.node.state.standby;
 
-import sys.storage.raft.etcd.api.Event;
 import java.io.DataInputStream;
+import java.io.IOException;
+import sys.storage.raft.etcd.api.Event;
+import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.command.Value;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.keyspace.Keyspace;
-import sys.storage.raft.node.state.command.Value;
-import sys.storage.raft.node.state.command.KeyValue;
-import sys.storage.raft.node.state.command.Key;
-import java.io.IOException;
+
 /** Executes an encoded {@link EtcdBatch}, with one event in memory at a time. */
 public final class EtcdBatchReader {
 

@@ -8,13 +8,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
 import java.util.UUID;
-import sys.storage.raft.node.state.lineage.StandbyCommand.LoadEnd;
 import sys.storage.raft.node.state.lineage.StandbyCommand.LoadPart;
 
 /**
  * The parts of the primary's snapshot that a standby has received so far. They belong to the
  * replicated state, but are stored separately from the standby's old data, which the standby keeps
- * until the snapshot is complete. A large {@link EtcdBatch} arrives in the same way. Not thread-safe.
+ * until the snapshot is complete. A large {@link EtcdBatch} arrives in the same way. Not
+ * thread-safe.
  */
 public final class PartialPrimarySnapshot implements AutoCloseable {
 
