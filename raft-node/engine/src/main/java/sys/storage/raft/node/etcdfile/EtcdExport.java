@@ -115,7 +115,7 @@ public final class EtcdExport {
     private long keys;
 
     private Database(SnapshotBody.Head head, ScratchFile scratch) {
-      versions = new KeyBucketWriter(scratch, head);
+      versions = new KeyBucketWriter(scratch, head.firstChanged(), head.revision());
       leases = new ExternalSort(scratch);
     }
 

@@ -3,6 +3,7 @@ package sys.storage.raft.node.etcdfile;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.primitives.Bytes;
+import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.etcd.EtcdRangeReader;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
-import sys.storage.raft.node.state.format.SnapshotBody;
 import sys.storage.raft.node.state.history.HistoryRecord;
 
 /**
@@ -22,7 +22,7 @@ import sys.storage.raft.node.state.history.HistoryRecord;
  * <p>A {@link HistoryRecord} has the place of a put within its revision, but the written version
  * comes later: with the key's next change, or among the keys. A first sort, by revision and key,
  * brings each put next to its version. A second sort restores the order of the writes. The values
- * wait in the scratch file meanwhile. All revisions here are in etcd's numbering.
+ * wait in the scratch file meanwhile. The fields and records are in etcd's numbering.
  */
 final class KeyBucketWriter {
 
@@ -48,17 +48,15 @@ final class KeyBucketWriter {
     private static final int BYTES = 3 * Long.BYTES + 1 + Integer.BYTES;
 
     private byte[] encode() {
-      return appendTo(ByteBuffer.allocate(BYTES));
+      ByteBuffer out = ByteBuffer.allocate(BYTES);
+      out.putLong(revision).putLong(sequence).put(kind).putLong(at).putInt(length);
+      return out.array();
     }
 
     private byte[] encodeAfter(Key key) {
       byte[] name = key.bytes();
-      ByteBuffer out = ByteBuffer.allocate(Long.BYTES + Integer.BYTES + name.length + BYTES);
-      return appendTo(out.putLong(revision).putInt(name.length).put(name));
-    }
-
-    private byte[] appendTo(ByteBuffer out) {
-      return out.putLong(revision).putLong(sequence).put(kind).putLong(at).putInt(length).array();
+      return Bytes.concat(
+          Longs.toByteArray(revision), Ints.toByteArray(name.length), name, encode());
     }
 
     private static Item atEndOf(byte[] encoded) {
@@ -67,14 +65,14 @@ final class KeyBucketWriter {
     }
   }
 
-  KeyBucketWriter(ScratchFile scratch, SnapshotBody.Head head) {
+  /** Takes the first and the last revision of the history, in the snapshot's own numbering. */
+  KeyBucketWriter(ScratchFile scratch, long first, long last) {
     this.scratch = scratch;
     this.byKey = new ExternalSort(scratch);
     this.byWrite = new ExternalSort(scratch);
     // A history that begins with the first write is complete from the empty store on.
-    this.firstChanged =
-        head.firstChanged() <= 1 ? EtcdRevisions.FIRST : EtcdRevisions.toEtcd(head.firstChanged());
-    this.revision = Math.max(EtcdRevisions.toEtcd(head.revision()), firstChanged);
+    this.firstChanged = first <= 1 ? EtcdRevisions.FIRST : EtcdRevisions.toEtcd(first);
+    this.revision = Math.max(EtcdRevisions.toEtcd(last), firstChanged);
   }
 
   /** Returns the first revision from which etcd will let a watch start. */
