@@ -95,6 +95,10 @@ final class CallFailure extends IOException {
 
   @Override
   public String getMessage() {
+    if (says("shutdownNow invoked")) {
+      // A change of the role does this, so the message must not blame etcd or the network.
+      return url + ": this member has aborted its call, and connects again";
+    }
     return "%s: %s: %s".formatted(url, reason(), nextStep());
   }
 

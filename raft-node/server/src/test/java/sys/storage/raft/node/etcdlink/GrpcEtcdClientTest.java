@@ -234,6 +234,15 @@ class GrpcEtcdClientTest {
   }
 
   @Test
+  void anAbortedWatchDoesNotBlameTheNetwork() throws Exception {
+    var unused = etcd.acceptWatches();
+    try (var watch = client.watch(1)) {
+      client.abort();
+      assertThatThrownBy(() -> watch.next(PATIENCE)).hasMessageContaining("has aborted its call");
+    }
+  }
+
+  @Test
   void aProbeTellsAnAnswerFromARefusalAndFromSilence() throws Exception {
     var unused = etcd.acceptWatches();
     var probes = client.probe(List.of(etcd.url(), nobody(), "unix://etcd:0"), PATIENCE);
