@@ -280,6 +280,15 @@ test-etcd: build ## send the same commands and random requests to etcd and to a 
 	  -Dtest='EtcdSequencesTest,RealEtcdLinkTest,CertificateDirectoriesTest,AuthComparisonTest,EtcdRestorationTest,EtcdExportTest,Etcdctl*Test,GatewayComparisonTest,CoordinationTest' \
 	  -Detcd.bin='$(call absolute,$(ETCD_BIN))' -Detcd.sequences=$(SEQUENCES) -Detcd.seed=$(or $(ETCD_SEED),$(SEED),1)
 
+.PHONY: test-move
+test-move: SEEDS = 20
+test-move: build ## move from a running etcd and back, under load and kills: ETCD_BIN=FILE, ETCDUTL=FILE unless it is in the same directory, SEEDS=n, FIRST=x, SEED=x for one run
+	@[ -n "$(ETCD_BIN)" ] || { echo "test-move: set ETCD_BIN to the path of an etcd binary, version 3.6 or later" >&2; exit 2; }
+	@$(TESTS) --report '^move: ' $(short_lived) -pl raft-node/server -am -Dgroups=etcd -Dexcluded.groups=real \
+	  -Dtest='LiveMoveTest$(if $(SEED),,$(comma)MoveMutantsTest)' \
+	  -Detcd.bin='$(call absolute,$(ETCD_BIN))' $(if $(ETCDUTL),-Detcdutl.bin='$(call absolute,$(ETCDUTL))') \
+	  -Dmove.first=$(or $(SEED),$(FIRST),1) -Dmove.seeds=$(if $(SEED),1,$(SEEDS))
+
 FROM ?= 36938c16
 .PHONY: test-upgrade
 # The earlier release is built outside this clone, because 28b8301 cannot be built in a path that

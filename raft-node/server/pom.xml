@@ -40,7 +40,9 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>sys.storage</groupId><artifactId>linearizability</artifactId><scope>test</scope></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>memory-disk</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>sys.storage</groupId><artifactId>mutation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>patience</artifactId><scope>test</scope></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>seeds</artifactId><scope>test</scope></dependency>
   </dependencies>
