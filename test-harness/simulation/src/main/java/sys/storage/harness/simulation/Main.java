@@ -14,6 +14,7 @@ import picocli.CommandLine.Option;
 import sys.storage.harness.simulation.branches.BranchCoverage;
 import sys.storage.harness.simulation.invariant.Violation;
 import sys.storage.harness.simulation.shrink.Budget;
+import sys.storage.harness.simulation.standby.EtcdMoveRun;
 import sys.storage.harness.simulation.standby.StandbyRun;
 import sys.storage.harness.simulation.state.StateRun;
 import sys.storage.harness.simulation.watch.WatchRun;
@@ -126,6 +127,7 @@ public final class Main implements Callable<Integer> {
         }
         if (seed % SEEDS_PER_STANDBY_RUN == 0) {
           summary.add(new StandbyRun(seed).run());
+ new EtcdMoveRun(seed).run();
         }
         RunReport report = new SeedRun(seed).run();
         summary.add(report);

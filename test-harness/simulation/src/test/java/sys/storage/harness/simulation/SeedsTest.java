@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import sys.storage.harness.seeds.TestSeed;
+import sys.storage.harness.simulation.standby.EtcdMoveRun;
 import sys.storage.harness.simulation.standby.StandbyRun;
 import sys.storage.harness.simulation.state.StateRun;
 import sys.storage.harness.simulation.watch.WatchRun;
@@ -25,6 +26,7 @@ final class SeedsTest {
   private static final int DRAWN_SEEDS = 10;
   private static final int STATES = 20;
   private static final int WATCHES = 30;
+  private static final int MOVES = 50;
   private static final int STANDBYS = 20;
 
   @Test
@@ -49,6 +51,13 @@ final class SeedsTest {
     var seeds = new SplittableRandom(TestSeed.VALUE);
     LongStream.concat(LongStream.rangeClosed(1, STANDBYS), seeds.longs(STANDBYS))
         .forEach(seed -> assertThat(new StandbyRun(seed).run()).isNotNull());
+  }
+
+  @Test
+  void movesFromEtcdLoseNothing() {
+    var seeds = new SplittableRandom(TestSeed.VALUE);
+    LongStream.concat(LongStream.rangeClosed(1, MOVES), seeds.longs(MOVES))
+        .forEach(seed -> new EtcdMoveRun(seed).run());
   }
 
   @TestFactory

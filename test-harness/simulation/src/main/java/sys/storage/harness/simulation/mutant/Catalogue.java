@@ -36,6 +36,9 @@ public final class Catalogue {
     if (WatchMutants.all().contains(mutant)) {
       return Simulation.WATCHES;
     }
+    if (EtcdMoveMutants.all().contains(mutant)) {
+ return Simulation.ETCD_MOVES;
+}
     return StandbyMutants.all().contains(mutant) || BackupMutants.all().contains(mutant)
         ? Simulation.STANDBYS
         : Simulation.CLUSTER;
@@ -52,7 +55,7 @@ public final class Catalogue {
             StoreMutants.all(),
             StateMutants.all(),
             WatchMutants.all(),
-            StandbyMutants.all(),
+            StandbyMutants.all(), EtcdMoveMutants.all(),
             BackupMutants.all(),
             OperatorMutants.all())
         .flatMap(List::stream);

@@ -6,6 +6,7 @@ import sys.storage.harness.simulation.RunReport;
 import sys.storage.harness.simulation.SeedRun;
 import sys.storage.harness.simulation.SimulationFailure;
 import sys.storage.harness.simulation.invariant.Violation;
+import sys.storage.harness.simulation.standby.EtcdMoveRun;
 import sys.storage.harness.simulation.standby.StandbyRun;
 import sys.storage.harness.simulation.state.StateRun;
 import sys.storage.harness.simulation.watch.WatchRun;
@@ -33,6 +34,7 @@ public final class MutantSeed implements BiFunction<String, Long, Map<String, St
       case CLUSTER -> playCluster(seed);
       case STATE -> play(() -> new StateRun(seed).run());
       case WATCHES -> play(() -> new WatchRun(seed).run());
+      case ETCD_MOVES -> play(() -> new EtcdMoveRun(seed).run());
       case STANDBYS ->
           play(
               () -> {

@@ -274,4 +274,12 @@ public final class Replacements {
     }
     return commands.merge(index, later, merge);
   }
+
+  public static boolean isOfOtherAttempt(long tag, long roleVersion) {
+    return (short) tag != roleVersion;
+  }
+
+  public static List<String> onlyEndpoints(List<String> endpoints, List<String> unusedMemberUrls) {
+    return endpoints;
+  }
 }

@@ -5,5 +5,6 @@ enum Simulation {
   CLUSTER,
   STATE,
   WATCHES,
-  STANDBYS
+  STANDBYS,
+  ETCD_MOVES
 }

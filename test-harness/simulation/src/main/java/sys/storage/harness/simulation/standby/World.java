@@ -1,5 +1,6 @@
 package sys.storage.harness.simulation.standby;
 
+import java.io.IOException;
 import com.google.protobuf.ByteString;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -121,6 +122,19 @@ final class World {
 
   Fate fate() {
     return fails() ? draws.pick(List.of(Fate.values())) : Fate.DELIVERED;
+  }
+
+  /** Lets a request take effect as its fate says, and throws if its sender gets no answer. */
+  void deliver(Fate fate, Runnable effect) throws IOException {
+    if (fate == Fate.LATE || fate == Fate.DUPLICATED) {
+      later(effect);
+    }
+    if (fate != Fate.LATE && fate != Fate.LOST) {
+      effect.run();
+    }
+    if (fate != Fate.DELIVERED && fate != Fate.DUPLICATED) {
+      throw new IOException("the outcome of the request is unknown");
+    }
   }
 
   void isolate(int region) {

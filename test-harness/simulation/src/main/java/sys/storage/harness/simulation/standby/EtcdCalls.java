@@ -1,0 +1,177 @@
+package sys.storage.harness.simulation.standby;
+
+import sys.storage.raft.etcd.api.AlarmMember;
+import sys.storage.raft.etcd.api.AlarmType;
+import java.util.ArrayList;
+import java.io.ByteArrayInputStream;
+import java.util.Collection;
+import java.time.Duration;
+import sys.storage.raft.node.standby.EtcdClient;
+import java.io.IOException;
+import java.util.List;
+import java.util.OptionalLong;
+import sys.storage.raft.etcd.api.RangeRequest;
+import sys.storage.raft.etcd.api.RangeResponse;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import sys.storage.raft.etcd.api.Event;
+/** One member's calls to the {@link ModelEtcd}. They may fail, and take effect late or twice. */
+final class EtcdCalls implements EtcdClient {
+  private static final String ENDPOINT = "http://service.example:2379";
+  private static final String MEMBER = "http://member.example:2379";
+
+  private final World world;
+  private final ModelEtcd etcd;
+  private final EtcdCopy cluster;
+  private boolean ranAtLastProbe = true;
+
+  EtcdCalls(World world, ModelEtcd etcd, EtcdCopy cluster) {
+    this.world = world;
+    this.etcd = etcd;
+    this.cluster = cluster;
+  }
+
+  @FunctionalInterface
+  private interface Answer<T> {
+    T get() throws IOException;
+  }
+
+  /** A step makes many calls, so each one must fail less often than a proposal does. */
+  private <T> T ask(Answer<T> answer) throws IOException {
+    if (!etcd.running || etcd.endpointMoved || (world.fails() && world.draws().chance(0.2))) {
+      throw new IOException("etcd does not answer");
+    }
+    T result = answer.get();
+    world.meanwhile();
+    return result;
+  }
+
+  private void change(Runnable effect) throws IOException {
+    world.deliver(ask(world::fate), effect);
+  }
+
+  boolean ranAtLastProbe() {
+    return ranAtLastProbe;
+  }
+
+  @Override
+  public List<String> endpoints() {
+    return List.of(ENDPOINT);
+  }
+
+  @Override
+  public Head head() throws IOException {
+    return ask(() -> new Head(etcd.id, etcd.revision()));
+  }
+
+  @Override
+  public List<String> memberUrls() throws IOException {
+    return ask(() -> List.of(MEMBER));
+  }
+
+  @Override
+  public Snapshot snapshot() throws IOException {
+    byte[] body = ask(etcd::snapshot);
+    return new Snapshot(body.length, new ByteArrayInputStream(body));
+  }
+
+  @Override
+  public Watch watch(long revision) {
+    return new Watch() {
+      private long next = revision;
+
+      @Override
+      public List<Revision> next(Duration wait) throws IOException {
+        return ask(this::take);
+      }
+
+      private List<Revision> take() throws Compacted {
+        requireHistory(next - 1);
+        var taken = new ArrayList<Revision>();
+        for (int left = world.draws().below(8); left > 0 && next <= etcd.revision(); left--) {
+          taken.add(new Revision(next, etcd.eventsOf(next).stream().map(cluster::perhapsDamaged).toList()));
+          next++;
+        }
+        return taken;
+      }
+
+      @Override
+      public void close() {}
+    };
+  }
+
+  private void requireHistory(long revision) throws Compacted {
+    if (revision < etcd.compacted) {
+      throw new Compacted("revision %d is compacted".formatted(revision));
+    }
+  }
+
+  /** The model's keys fit into one page, so each request is for all of them. */
+  @Override
+  public RangeResponse range(RangeRequest request) throws IOException {
+    requireHistory(request.getRevision());
+    return ask(() -> RangeResponse.newBuilder().addAllKvs(etcd.keysAt(request.getRevision())).build());
+  }
+
+  @Override
+  public Set<Long> leaseIds() throws IOException {
+    return ask(() -> new TreeSet<>(etcd.leases.keySet()));
+  }
+
+  @Override
+  public List<Lease> leases(Collection<Long> ids) throws IOException {
+    return ask(() -> etcd.leases.entrySet().stream().filter(it -> ids.contains(it.getKey())).map(it -> new Lease(it.getKey(), it.getValue(), 1)).toList());
+  }
+
+  @Override
+  public AuthState authState() throws IOException {
+    return ask(() -> new AuthState(false, OptionalLong.of(etcd.authRevision)));
+  }
+
+  @Override
+  public Users users() throws IOException {
+    var all = new Users(new TreeMap<>(), new TreeMap<>());
+    ask(etcd::accounts).users().forEach((name, user) -> all.users().put(name, user.roles()));
+    return all;
+  }
+
+  @Override
+  public List<AlarmMember> alarms() throws IOException {
+    return ask(() -> etcd.alarms.stream().map(id -> AlarmMember.newBuilder().setAlarm(AlarmType.CORRUPT).setMemberID(id).build()).toList());
+  }
+
+  @Override
+  public void raiseAlarm(long memberId) throws IOException {
+    change(() -> etcd.alarms.add(memberId));
+  }
+
+  @Override
+  public void disarm(long memberId) throws IOException {
+    world.require(memberId != EtcdMoveRun.FOREIGN_ALARM, "ForeignAlarmsStay", () -> "a member disarms an alarm that etcd has raised");
+    change(
+        () -> {
+          if (etcd.alarms.remove(memberId)) {
+            cluster.checkThatEtcdIsStopped();
+          }
+        });
+  }
+
+  @Override
+  public List<Probe> probe(List<String> urls, Duration timeout) {
+    ranAtLastProbe = etcd.running;
+    List<Probe> probes = urls.stream().map(url -> new Probe(url, outcomeAt(url), OptionalLong.empty(), "")).toList();
+    world.meanwhile();
+    return probes;
+  }
+
+  private Probe.Outcome outcomeAt(String url) {
+    if (url.equals(ENDPOINT) && etcd.endpointMoved) {
+      return Probe.Outcome.REPLACED;
+    }
+    if (etcd.running) {
+      return Probe.Outcome.ANSWERED;
+    }
+    return world.fails() ? Probe.Outcome.TIMED_OUT : Probe.Outcome.REFUSED;
+  }
+}

@@ -1,0 +1,127 @@
+package sys.storage.harness.simulation.standby;
+
+import sys.storage.raft.client.admin.StandbyStatus.Copying;
+import sys.storage.raft.node.standby.EtcdClient;
+import sys.storage.raft.node.standby.EtcdReplicator;
+import java.io.IOException;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.standby.LocalClusterAccess;
+import java.util.Optional;
+import sys.storage.raft.node.standby.PrimaryClient;
+import sys.storage.raft.node.state.lineage.StandbyCommand;
+import java.util.UUID;
+/** A member that lags and restarts, and that runs the real {@link EtcdReplicator}. */
+final class EtcdFollower implements LocalClusterAccess, AutoCloseable {
+  private final World world;
+  private final EtcdCopy cluster;
+  private final EtcdCalls calls;
+  private final Machine machine;
+  private EtcdReplicator replicator;
+  private boolean busy;
+
+  EtcdFollower(World world, ModelEtcd etcd, EtcdCopy cluster) {
+    this.world = world;
+    this.cluster = cluster;
+    this.calls = new EtcdCalls(world, etcd, cluster);
+    this.machine = new Machine(world.settings());
+    catchUp();
+    this.replicator = newReplicator();
+  }
+
+  private EtcdReplicator newReplicator() {
+    return new EtcdReplicator(
+        this,
+        (etcd, _, _) -> {
+          EtcdClient.Snapshot converted = etcd.snapshot();
+          return new PrimaryClient.Snapshot(0, 0, 0, converted.bytes(), converted.body());
+        });
+  }
+
+  void catchUp() {
+    while (state().appliedIndex() < cluster.log.size()) {
+      var unused = machine.execute(cluster.log.get((int) state().appliedIndex()));
+    }
+    world.require(state().lineage().equals(cluster.lineage()), "MembersAgree", () -> state().lineage() + " differs from " + cluster.lineage());
+  }
+
+  void restart() {
+    replicator.close();
+    machine.replica().restore(machine.replica().backup(), world.settings());
+    replicator = newReplicator();
+  }
+
+  /** Takes a step as the leader, whether or not this member still is that. */
+  void work() {
+    if (busy) {
+      return;
+    }
+    busy = true;
+    try {
+      var unused = replicator.step(Optional.of(calls), cluster.forced);
+    } catch (InterruptedException impossible) {
+      throw new IllegalStateException(impossible);
+    } finally {
+      busy = false;
+    }
+  }
+
+  Copying status() {
+    return replicator.status();
+  }
+
+  boolean isAt(String step) {
+    return status().etcd().orElseThrow().step().equals(step);
+  }
+
+  @Override
+  public void execute(StandbyCommand command) throws IOException {
+    if (command instanceof StandbyCommand.TakeOverEtcd) {
+      world.require(cluster.forced || !calls.ranAtLastProbe(), "EtcdIsShutDownFirst", () -> "a member takes over from an etcd that answers");
+    }
+    world.meanwhile();
+    world.deliver(world.fate(), () -> cluster.execute(command));
+    world.meanwhile();
+    catchUp();
+  }
+
+  @Override
+  public UUID id() {
+    return cluster.id;
+  }
+
+  @Override
+  public KeyValueState state() {
+    return machine.state();
+  }
+
+  @Override
+  public boolean supports(int featureLevel) {
+    return true;
+  }
+
+  @Override
+  public long memoryLimitBytes() {
+    return Long.MAX_VALUE;
+  }
+
+  @Override
+  public long nanos() {
+    return world.nanos();
+  }
+
+  @Override
+  public long wallNanos() {
+    return world.wallNanos();
+  }
+
+  @Override
+  public UUID newId() {
+    return world.newId();
+  }
+
+  @Override
+  public void close() {
+    replicator.close();
+    machine.close();
+  }
+}
