@@ -127,7 +127,7 @@ public final class Main implements Callable<Integer> {
         }
         if (seed % SEEDS_PER_STANDBY_RUN == 0) {
           summary.add(new StandbyRun(seed).run());
- new EtcdMoveRun(seed).run();
+          new EtcdMoveRun(seed).run();
         }
         RunReport report = new SeedRun(seed).run();
         summary.add(report);

@@ -1,15 +1,16 @@
 package sys.storage.raft.node.standby;
 
-import java.util.function.Consumer;
-import sys.storage.raft.node.state.standby.DataTooLarge;
-import java.time.Duration;
-import sys.storage.raft.node.state.lineage.EtcdSource;
 import java.io.IOException;
-import sys.storage.raft.node.state.lineage.Lineage;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Optional;
+import sys.storage.raft.node.state.lineage.EtcdSource;
+import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
+import sys.storage.raft.node.state.standby.DataTooLarge;
+
 /**
  * The part of one switch in which etcd's writes are stopped: it takes the last revisions, seals the
  * copy, and takes over once etcd is shut down. Whatever would take long, such as a new snapshot,
@@ -19,6 +20,9 @@ final class EtcdHandOver {
   private static final Logger log = LoggerFactory.getLogger(EtcdHandOver.class);
 
   private static final Duration LOOK = Duration.ofMillis(200);
+
+  /** If the last checks keep failing, etcd's clients must not wait for them forever. */
+  private static final Duration TIME_TO_SEAL = Duration.ofSeconds(30);
 
   /** Bounds the pause. A lease with keys needs no lookup, because it had one at its latest put. */
   private static final int REFRESHED_LEASES = 512;
@@ -30,11 +34,18 @@ final class EtcdHandOver {
   private final long roleVersion;
   private final Consumer<String> progress;
   private final EtcdShutdown shutdown;
+  private final long begunNanos;
 
   /** Remembered, because etcd may be gone before the end of the attempt is committed. */
   private volatile Optional<String> objection = Optional.empty();
 
-  EtcdHandOver(LocalClusterAccess cluster, EtcdCopier copier, EtcdLoader loader, SwitchAlarms alarms, long roleVersion, Consumer<String> progress) {
+  EtcdHandOver(
+      LocalClusterAccess cluster,
+      EtcdCopier copier,
+      EtcdLoader loader,
+      SwitchAlarms alarms,
+      long roleVersion,
+      Consumer<String> progress) {
     this.cluster = cluster;
     this.copier = copier;
     this.loader = loader;
@@ -42,6 +53,7 @@ final class EtcdHandOver {
     this.roleVersion = roleVersion;
     this.progress = progress;
     this.shutdown = new EtcdShutdown(cluster::nanos);
+    this.begunNanos = cluster.nanos();
   }
 
   boolean isOf(Lineage lineage) {
@@ -55,6 +67,10 @@ final class EtcdHandOver {
   /** Returns how long to wait before the next step. */
   Duration step(EtcdClient etcd, boolean forced) throws IOException, InterruptedException {
     EtcdSource source = copier.source();
+    if (!source.sealed() && cluster.nanos() - begunNanos > TIME_TO_SEAL.toNanos()) {
+      objection =
+          Optional.of("the last checks took more than %d s".formatted(TIME_TO_SEAL.toSeconds()));
+    }
     try {
       if (!hasObjection() && source.sealed()) {
         awaitShutdown(etcd, source, forced);
@@ -66,7 +82,8 @@ final class EtcdHandOver {
     }
     if (hasObjection()) {
       log.warn("the switch from etcd starts again: {}", objection.orElseThrow());
-      progress.accept("keep etcd running, because the switch starts again: " + objection.orElseThrow());
+      progress.accept(
+          "keep etcd running, because the switch starts again: " + objection.orElseThrow());
       cluster.execute(new StandbyCommand.RestartSwitch(roleVersion));
     }
     return source.sealed() && isOf(cluster.state().lineage()) ? LOOK : Duration.ZERO;
@@ -92,19 +109,28 @@ final class EtcdHandOver {
       objection = LeaseComparison.differences(cluster.state(), etcd).stream().findFirst();
     }
     if (complete && !hasObjection()) {
-      cluster.execute(new StandbyCommand.SealEtcd(roleVersion, source.version(), etcd.memberUrls()));
-      progress.accept("the cluster has all of etcd's data: stop etcd now");
+      cluster.execute(
+          new StandbyCommand.SealEtcd(roleVersion, source.version(), etcd.memberUrls()));
+      if (cluster.state().lineage().isSealed()) {
+        progress.accept("the cluster has all of etcd's data: stop etcd");
+      }
     }
   }
 
-  private void awaitShutdown(EtcdClient etcd, EtcdSource source, boolean forced) throws IOException, InterruptedException {
-    Optional<EtcdClient.Probe> answer = shutdown.look(etcd, source.clusterId(), source.memberUrls());
+  private void awaitShutdown(EtcdClient etcd, EtcdSource source, boolean forced)
+      throws IOException, InterruptedException {
+    Optional<EtcdClient.Probe> answer =
+        shutdown.look(etcd, source.clusterId(), source.memberUrls());
     if (answer.filter(it -> etcd.endpoints().contains(it.url())).isPresent()) {
       verify(etcd);
     }
     progress.accept(
         answer
-            .map(it -> "the cluster has all of etcd's data: stop etcd, which still answers at " + it.url())
+            .map(
+                it ->
+                    "the cluster has all of etcd's data: stop etcd, which still answers at "
+                        + it.url()
+                        + (it.clusterId().isPresent() ? "" : " (" + it.detail() + ")"))
             .orElse("etcd no longer answers, and the cluster takes over if that lasts"));
     if (!hasObjection() && (forced || shutdown.isComplete())) {
       cluster.execute(new StandbyCommand.TakeOverEtcd(source.version(), cluster.newId()));

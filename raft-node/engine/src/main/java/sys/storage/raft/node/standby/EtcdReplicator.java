@@ -1,24 +1,24 @@
 package sys.storage.raft.node.standby;
 
-import sys.storage.raft.node.state.lineage.ClusterRole;
-import sys.storage.raft.client.admin.StandbyStatus.Copying;
-import sys.storage.raft.node.state.standby.DataTooLarge;
-import java.time.Duration;
-import sys.storage.raft.client.settings.FeatureLevel;
 import java.io.IOException;
-import sys.storage.raft.node.state.lineage.Lineage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
-import sys.storage.raft.node.state.read.ReadableState;
-import sys.storage.raft.node.state.lineage.ReplicationPosition;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
+import sys.storage.raft.client.settings.FeatureLevel;
+import sys.storage.raft.node.state.lineage.ClusterRole;
+import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.lineage.ReplicationPosition;
+import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.standby.DataTooLarge;
 
 /**
- * The work of a standby's leader if the primary is an etcd: it follows that etcd, and carries out or
- * undoes a switch. A new leader continues from the replicated state and etcd's alarms.
+ * The work of a standby's leader if the primary is an etcd: it follows that etcd, and carries out
+ * or undoes a switch. A new leader continues from the replicated state and etcd's alarms.
  *
  * <p>One thread calls {@link #step}. Any thread may read the status.
  */
@@ -43,19 +43,25 @@ public final class EtcdReplicator implements Replicator {
   private final EtcdCopier copier;
   private final SwitchAlarms alarms;
   private SwitchPreparation preparation;
-  private long roleVersion = -1;
+  private volatile long roleVersion = -1;
   private long nextPollNanos;
   private long nextSweepNanos;
   private OptionalLong failingSinceNanos = OptionalLong.empty();
   private volatile Optional<EtcdHandOver> handOver = Optional.empty();
   private volatile Report report = new Report(Copying.DISCONNECTED, "connecting to etcd");
 
-  private record Report(String state, String message) {}
+  private record Report(String state, String message) {
+    /** The request to stop etcd must not outlive its attempt. */
+    Report afterRoleChange() {
+      return state.equals(Copying.FOLLOWING) ? new Report(state, "checking etcd's alarms") : this;
+    }
+  }
 
   public EtcdReplicator(LocalClusterAccess cluster, EtcdSnapshots snapshots) {
     this.cluster = cluster;
     this.state = cluster.state();
-    this.loader = new EtcdLoader(cluster, snapshots, text -> report = new Report(Copying.LOADING, text));
+    this.loader =
+        new EtcdLoader(cluster, snapshots, text -> report = new Report(Copying.LOADING, text));
     this.copier = new EtcdCopier(cluster, loader, lag);
     this.alarms = new SwitchAlarms(cluster.id());
     this.preparation = new SwitchPreparation(cluster, loader);
@@ -63,9 +69,12 @@ public final class EtcdReplicator implements Replicator {
 
   @Override
   public Copying status() {
-    Report last = report;
+    long reportedVersion = roleVersion;
+    Report latest = report;
     Optional<EtcdHandOver> current = handOver;
     Lineage lineage = state.lineage();
+    Report last =
+        lineage.standing().version() == reportedVersion ? latest : latest.afterRoleChange();
     long recorded = lineage.position().map(ReplicationPosition::currentAtMillis).orElse(0L);
     String step = switchStep(lineage, current.filter(it -> it.isOf(lineage)));
     return new Copying(
@@ -73,15 +82,20 @@ public final class EtcdReplicator implements Replicator {
         last.message,
         lag.millis(recorded, TimeUnit.NANOSECONDS.toMillis(cluster.wallNanos())),
         lag.revisions(state.revision()),
-        Optional.of(new EtcdSwitch(step, alarms.writesStopped() || step.equals(EtcdSwitch.AWAITING_SHUTDOWN))));
+        Optional.of(
+            new EtcdSwitch(
+                step, alarms.writesStopped() || step.equals(EtcdSwitch.AWAITING_SHUTDOWN))));
   }
 
   private String switchStep(Lineage lineage, Optional<EtcdHandOver> current) {
     if (lineage.role() == ClusterRole.STANDBY) {
-      return mayHaveAlarm(lineage) && !alarms.areGoneAt(lineage.standing().version()) ? EtcdSwitch.UNDOING : EtcdSwitch.NONE;
+      return mayHaveAlarm(lineage) && !alarms.areGoneAt(lineage.standing().version())
+          ? EtcdSwitch.UNDOING
+          : EtcdSwitch.NONE;
     }
     // The take-over may have been executed since the caller read the role.
-    if (!lineage.role().copies() || (lineage.isSealed() && current.filter(EtcdHandOver::hasObjection).isEmpty())) {
+    if (!lineage.role().copies()
+        || (lineage.isSealed() && current.filter(EtcdHandOver::hasObjection).isEmpty())) {
       return EtcdSwitch.AWAITING_SHUTDOWN;
     }
     return current.isPresent() ? EtcdSwitch.STOPPING_WRITES : EtcdSwitch.COMPARING;
@@ -107,7 +121,10 @@ public final class EtcdReplicator implements Replicator {
       enter(lineage.standing().version());
     }
     if (etcd.isEmpty()) {
-      report = new Report(Copying.DISCONNECTED, "the leader has no access to etcd: set spec.replicaOf, or run raft-node etcd follow");
+      report =
+          new Report(
+              Copying.DISCONNECTED,
+              "the leader has no access to etcd: set spec.replicaOf, or run raft-node etcd follow");
       return RETRY;
     }
     try {
@@ -125,6 +142,7 @@ public final class EtcdReplicator implements Replicator {
   }
 
   private void enter(long version) {
+    report = report.afterRoleChange();
     roleVersion = version;
     handOver = Optional.empty();
     preparation.close();
@@ -135,8 +153,14 @@ public final class EtcdReplicator implements Replicator {
   }
 
   private void fail(IOException failure) {
-    boolean needsPerson = failure instanceof CopyRefused || failure instanceof DataTooLarge || failure instanceof PrimaryClient.LoginRefused;
-    report = new Report(needsPerson ? Copying.REFUSED : Copying.DISCONNECTED, String.valueOf(failure.getMessage()));
+    boolean needsPerson =
+        failure instanceof CopyRefused
+            || failure instanceof DataTooLarge
+            || failure instanceof PrimaryClient.LoginRefused;
+    report =
+        new Report(
+            needsPerson ? Copying.REFUSED : Copying.DISCONNECTED,
+            String.valueOf(failure.getMessage()));
     failingSinceNanos = OptionalLong.of(failingSinceNanos.orElseGet(cluster::nanos));
     copier.close();
   }
@@ -145,7 +169,8 @@ public final class EtcdReplicator implements Replicator {
     return cluster.nanos() - failingSinceNanos.orElseThrow() > PromotionAttempt.PATIENCE_NANOS;
   }
 
-  private Duration work(EtcdClient etcd, Lineage lineage, boolean forced) throws IOException, InterruptedException {
+  private Duration work(EtcdClient etcd, Lineage lineage, boolean forced)
+      throws IOException, InterruptedException {
     if (handOver.isEmpty() && (lineage.isSealed() || findsOwnAlarm(etcd, lineage))) {
       beginHandOver();
     }
@@ -182,7 +207,8 @@ public final class EtcdReplicator implements Replicator {
    * Removes the alarms of ended attempts, and returns whether an earlier leader has raised that of
    * the current one. It keeps looking, because a delayed call can raise an alarm after an undo.
    */
-  private boolean findsOwnAlarm(EtcdClient etcd, Lineage lineage) throws IOException, InterruptedException {
+  private boolean findsOwnAlarm(EtcdClient etcd, Lineage lineage)
+      throws IOException, InterruptedException {
     if (!mayHaveAlarm(lineage) || cluster.nanos() - nextSweepNanos < 0) {
       return false;
     }
@@ -191,7 +217,8 @@ public final class EtcdReplicator implements Replicator {
     return raised && lineage.role() == ClusterRole.PROMOTING;
   }
 
-  private Duration beginLoad(EtcdClient etcd, EtcdClient.Head head) throws IOException, InterruptedException {
+  private Duration beginLoad(EtcdClient etcd, EtcdClient.Head head)
+      throws IOException, InterruptedException {
     if (!FeatureLevel.ETCD_PRIMARY.isActiveAt(state.featureLevel())) {
       throw new CopyRefused(
           "following etcd needs feature level %d, but the cluster is at level %d: upgrade all its members"
@@ -209,7 +236,8 @@ public final class EtcdReplicator implements Replicator {
     nextPollNanos = cluster.nanos() + POLL.toNanos();
   }
 
-  private Duration prepare(EtcdClient etcd, boolean caughtUp, boolean forced) throws IOException, InterruptedException {
+  private Duration prepare(EtcdClient etcd, boolean caughtUp, boolean forced)
+      throws IOException, InterruptedException {
     if (caughtUp && preparation.foundEqual()) {
       if (!forced) {
         preparation.requireKnownPasswords(etcd);
@@ -226,7 +254,9 @@ public final class EtcdReplicator implements Replicator {
   private void beginHandOver() {
     loader.close();
     preparation.close();
-    handOver = Optional.of(new EtcdHandOver(cluster, copier, loader, alarms, roleVersion, this::reportProgress));
+    handOver =
+        Optional.of(
+            new EtcdHandOver(cluster, copier, loader, alarms, roleVersion, this::reportProgress));
   }
 
   private void reportProgress(String message) {
@@ -240,7 +270,8 @@ public final class EtcdReplicator implements Replicator {
         alarms.raise(etcd, roleVersion);
       }
     } catch (IOException e) {
-      log.warn("etcd may still accept writes, so keep all clients away from it: {}", e.getMessage());
+      log.warn(
+          "etcd may still accept writes, so keep all clients away from it: {}", e.getMessage());
     }
     try {
       // No member calls etcd after the take-over, so nothing is left to be fenced.

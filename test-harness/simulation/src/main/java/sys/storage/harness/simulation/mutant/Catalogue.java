@@ -37,8 +37,8 @@ public final class Catalogue {
       return Simulation.WATCHES;
     }
     if (EtcdMoveMutants.all().contains(mutant)) {
- return Simulation.ETCD_MOVES;
-}
+      return Simulation.ETCD_MOVES;
+    }
     return StandbyMutants.all().contains(mutant) || BackupMutants.all().contains(mutant)
         ? Simulation.STANDBYS
         : Simulation.CLUSTER;
@@ -55,7 +55,8 @@ public final class Catalogue {
             StoreMutants.all(),
             StateMutants.all(),
             WatchMutants.all(),
-            StandbyMutants.all(), EtcdMoveMutants.all(),
+            StandbyMutants.all(),
+            EtcdMoveMutants.all(),
             BackupMutants.all(),
             OperatorMutants.all())
         .flatMap(List::stream);

@@ -1,23 +1,23 @@
 package sys.storage.harness.simulation.standby;
 
-import sys.storage.raft.etcd.api.AlarmMember;
-import sys.storage.raft.etcd.api.AlarmType;
-import java.util.ArrayList;
 import java.io.ByteArrayInputStream;
-import java.util.Collection;
-import java.time.Duration;
-import sys.storage.raft.node.standby.EtcdClient;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
-import sys.storage.raft.etcd.api.RangeRequest;
-import sys.storage.raft.etcd.api.RangeResponse;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import sys.storage.raft.etcd.api.Event;
+import sys.storage.raft.etcd.api.AlarmMember;
+import sys.storage.raft.etcd.api.AlarmType;
+import sys.storage.raft.etcd.api.RangeRequest;
+import sys.storage.raft.etcd.api.RangeResponse;
+import sys.storage.raft.node.standby.EtcdClient;
+
 /** One member's calls to the {@link ModelEtcd}. They may fail, and take effect late or twice. */
-final class EtcdCalls implements EtcdClient {
+class EtcdCalls implements EtcdClient {
   private static final String ENDPOINT = "http://service.example:2379";
   private static final String MEMBER = "http://member.example:2379";
 
@@ -90,7 +90,9 @@ final class EtcdCalls implements EtcdClient {
         requireHistory(next - 1);
         var taken = new ArrayList<Revision>();
         for (int left = world.draws().below(8); left > 0 && next <= etcd.revision(); left--) {
-          taken.add(new Revision(next, etcd.eventsOf(next).stream().map(cluster::perhapsDamaged).toList()));
+          taken.add(
+              new Revision(
+                  next, etcd.eventsOf(next).stream().map(cluster::perhapsDamaged).toList()));
           next++;
         }
         return taken;
@@ -111,7 +113,8 @@ final class EtcdCalls implements EtcdClient {
   @Override
   public RangeResponse range(RangeRequest request) throws IOException {
     requireHistory(request.getRevision());
-    return ask(() -> RangeResponse.newBuilder().addAllKvs(etcd.keysAt(request.getRevision())).build());
+    return ask(
+        () -> RangeResponse.newBuilder().addAllKvs(etcd.keysAt(request.getRevision())).build());
   }
 
   @Override
@@ -121,7 +124,12 @@ final class EtcdCalls implements EtcdClient {
 
   @Override
   public List<Lease> leases(Collection<Long> ids) throws IOException {
-    return ask(() -> etcd.leases.entrySet().stream().filter(it -> ids.contains(it.getKey())).map(it -> new Lease(it.getKey(), it.getValue(), 1)).toList());
+    return ask(
+        () ->
+            etcd.leases.entrySet().stream()
+                .filter(it -> ids.contains(it.getKey()))
+                .map(it -> new Lease(it.getKey(), it.getValue(), 1))
+                .toList());
   }
 
   @Override
@@ -138,7 +146,16 @@ final class EtcdCalls implements EtcdClient {
 
   @Override
   public List<AlarmMember> alarms() throws IOException {
-    return ask(() -> etcd.alarms.stream().map(id -> AlarmMember.newBuilder().setAlarm(AlarmType.CORRUPT).setMemberID(id).build()).toList());
+    return ask(
+        () ->
+            etcd.alarms.stream()
+                .map(
+                    id ->
+                        AlarmMember.newBuilder()
+                            .setAlarm(AlarmType.CORRUPT)
+                            .setMemberID(id)
+                            .build())
+                .toList());
   }
 
   @Override
@@ -148,7 +165,10 @@ final class EtcdCalls implements EtcdClient {
 
   @Override
   public void disarm(long memberId) throws IOException {
-    world.require(memberId != EtcdMoveRun.FOREIGN_ALARM, "ForeignAlarmsStay", () -> "a member disarms an alarm that etcd has raised");
+    world.require(
+        memberId != EtcdMoveRun.FOREIGN_ALARM,
+        "ForeignAlarmsStay",
+        () -> "a member disarms an alarm that etcd has raised");
     change(
         () -> {
           if (etcd.alarms.remove(memberId)) {
@@ -160,7 +180,8 @@ final class EtcdCalls implements EtcdClient {
   @Override
   public List<Probe> probe(List<String> urls, Duration timeout) {
     ranAtLastProbe = etcd.running;
-    List<Probe> probes = urls.stream().map(url -> new Probe(url, outcomeAt(url), OptionalLong.empty(), "")).toList();
+    List<Probe> probes =
+        urls.stream().map(url -> new Probe(url, outcomeAt(url), OptionalLong.empty(), "")).toList();
     world.meanwhile();
     return probes;
   }

@@ -1,25 +1,26 @@
 package sys.storage.harness.simulation.standby;
 
 import java.util.ArrayList;
-import sys.storage.raft.core.log.Entry;
-import sys.storage.raft.node.state.command.EtcdFailure;
-import sys.storage.raft.node.state.etcd.EtcdRangeReader;
-import sys.storage.raft.node.state.etcd.EtcdRevisions;
-import sys.storage.raft.client.settings.FeatureLevel;
-import sys.storage.raft.node.state.command.KeyRange;
-import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.lineage.Lineage;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import sys.storage.raft.node.state.read.PinnedRevision;
-import sys.storage.raft.node.state.settings.ReplicatedSettings;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import sys.storage.raft.client.settings.FeatureLevel;
+import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.etcd.api.Event;
+import sys.storage.raft.etcd.api.KeyValue;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.command.KeyRange;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
+import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.StandbyCodec;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
-import java.util.concurrent.TimeUnit;
-import java.util.UUID;
-import sys.storage.raft.etcd.api.KeyValue;
-import sys.storage.raft.etcd.api.Event;
+import sys.storage.raft.node.state.read.PinnedRevision;
+import sys.storage.raft.node.state.settings.ReplicatedSettings;
+
 /** The log of a cluster that follows an etcd. It checks the state after each entry. */
 final class EtcdCopy implements AutoCloseable {
   final UUID id;
@@ -37,7 +38,11 @@ final class EtcdCopy implements AutoCloseable {
     this.id = world.newId();
     this.reference = new Machine(world.settings());
     this.getsDamaged = world.draws().chance(0.2);
-    append(Entry.Kind.FEATURE_LEVEL, new ReplicatedSettings(FeatureLevel.HIGHEST, world.settings()).with(world.newSecret()).encode());
+    append(
+        Entry.Kind.FEATURE_LEVEL,
+        new ReplicatedSettings(FeatureLevel.HIGHEST, world.settings())
+            .with(world.newSecret())
+            .encode());
     follow();
   }
 
@@ -57,7 +62,9 @@ final class EtcdCopy implements AutoCloseable {
     execute(new StandbyCommand.Promote(lineage().standing().version()));
   }
 
-  /** In some runs, values are copied wrongly before the first switch, whose comparison must notice. */
+  /**
+   * In some runs, values are copied wrongly before the first switch, whose comparison must notice.
+   */
   Event perhapsDamaged(Event event) {
     return getsDamaged && lineage().standing().version() == 1
         ? event.toBuilder().setKv(event.getKv().toBuilder().clearValue()).build()
@@ -70,17 +77,23 @@ final class EtcdCopy implements AutoCloseable {
     if (!wasPrimary && isPrimary()) {
       checkTakeOver();
     } else if (!isPrimary() && !getsDamaged) {
-      world.require(keys().equals(etcd.keysAt(revision())), "CopiesMatchEtcd", () -> "the keys differ at revision " + revision());
+      world.require(
+          keys().equals(etcd.keysAt(revision())),
+          "CopiesMatchEtcd",
+          () -> "the keys differ at revision " + revision());
     }
   }
 
   private void append(Entry.Kind kind, byte[] payload) {
-    log.add(Entry.create(log.size() + 1L, 1, TimeUnit.NANOSECONDS.toMillis(world.nanos()), kind, payload));
+    log.add(
+        Entry.create(
+            log.size() + 1L, 1, TimeUnit.NANOSECONDS.toMillis(world.nanos()), kind, payload));
     var unused = reference.execute(log.getLast());
   }
 
   private boolean claimsNoLoss() {
-    return lineage().etcd().isPresent() && lineage().promotion().filter(it -> it.lossless()).isPresent();
+    return lineage().etcd().isPresent()
+        && lineage().promotion().filter(it -> it.lossless()).isPresent();
   }
 
   private void checkTakeOver() {
@@ -88,8 +101,9 @@ final class EtcdCopy implements AutoCloseable {
     world.require(
         claimsNoLoss() ? isUpToDate() && keys().equals(etcd.keysAt(revision())) : forced,
         "SwitchesLoseNothing",
-        () -> "the cluster took over at revision %d with the leases %s, and etcd is at %d with %s"
-            .formatted(revision(), reference.state().leases(), etcd.revision(), etcd.leases));
+        () ->
+            "the cluster took over at revision %d with the leases %s, and etcd is at %d with %s"
+                .formatted(revision(), reference.state().leases(), etcd.revision(), etcd.leases));
   }
 
   void checkThatEtcdIsStopped() {
@@ -111,8 +125,11 @@ final class EtcdCopy implements AutoCloseable {
   }
 
   private List<KeyValue> keys() {
-    try (PinnedRevision newest = EtcdRangeReader.found(reference.state().pin(OptionalLong.empty()))) {
-      return newest.read(KeyRange.ALL, Optional.empty()).items().stream().map(EtcdRangeReader::message).toList();
+    try (PinnedRevision newest =
+        EtcdRangeReader.found(reference.state().pin(OptionalLong.empty()))) {
+      return newest.read(KeyRange.ALL, Optional.empty()).items().stream()
+          .map(EtcdRangeReader::message)
+          .toList();
     } catch (EtcdFailure impossible) {
       throw new IllegalStateException(impossible);
     }

@@ -1,15 +1,16 @@
 package sys.storage.harness.simulation.standby;
 
+import java.io.IOException;
+import java.util.Optional;
+import java.util.UUID;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.node.standby.EtcdClient;
 import sys.storage.raft.node.standby.EtcdReplicator;
-import java.io.IOException;
-import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.standby.LocalClusterAccess;
-import java.util.Optional;
 import sys.storage.raft.node.standby.PrimaryClient;
+import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
-import java.util.UUID;
+
 /** A member that lags and restarts, and that runs the real {@link EtcdReplicator}. */
 final class EtcdFollower implements LocalClusterAccess, AutoCloseable {
   private final World world;
@@ -41,7 +42,10 @@ final class EtcdFollower implements LocalClusterAccess, AutoCloseable {
     while (state().appliedIndex() < cluster.log.size()) {
       var unused = machine.execute(cluster.log.get((int) state().appliedIndex()));
     }
-    world.require(state().lineage().equals(cluster.lineage()), "MembersAgree", () -> state().lineage() + " differs from " + cluster.lineage());
+    world.require(
+        state().lineage().equals(cluster.lineage()),
+        "MembersAgree",
+        () -> state().lineage() + " differs from " + cluster.lineage());
   }
 
   void restart() {
@@ -52,12 +56,16 @@ final class EtcdFollower implements LocalClusterAccess, AutoCloseable {
 
   /** Takes a step as the leader, whether or not this member still is that. */
   void work() {
+    work(calls);
+  }
+
+  void work(EtcdClient etcd) {
     if (busy) {
       return;
     }
     busy = true;
     try {
-      var unused = replicator.step(Optional.of(calls), cluster.forced);
+      var unused = replicator.step(Optional.of(etcd), cluster.forced);
     } catch (InterruptedException impossible) {
       throw new IllegalStateException(impossible);
     } finally {
@@ -76,7 +84,10 @@ final class EtcdFollower implements LocalClusterAccess, AutoCloseable {
   @Override
   public void execute(StandbyCommand command) throws IOException {
     if (command instanceof StandbyCommand.TakeOverEtcd) {
-      world.require(cluster.forced || !calls.ranAtLastProbe(), "EtcdIsShutDownFirst", () -> "a member takes over from an etcd that answers");
+      world.require(
+          cluster.forced || !calls.ranAtLastProbe(),
+          "EtcdIsShutDownFirst",
+          () -> "a member takes over from an etcd that answers");
     }
     world.meanwhile();
     world.deliver(world.fate(), () -> cluster.execute(command));

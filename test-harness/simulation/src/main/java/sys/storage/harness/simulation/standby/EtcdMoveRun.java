@@ -1,10 +1,10 @@
 package sys.storage.harness.simulation.standby;
 
 import java.util.ArrayList;
-import java.util.function.BooleanSupplier;
 import java.util.Collections;
-import sys.storage.harness.simulation.choice.Draws;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
 
 /**
@@ -14,9 +14,10 @@ import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
  * <ul>
  *   <li>CopiesMatchEtcd: the cluster has the keys that etcd had at the cluster's revision.
  *   <li>SwitchesLoseNothing: the cluster takes over with etcd's revision, keys, leases and users,
- *       unless it was forced and reports a loss.
- *   <li>OneStoreAcceptsWrites: etcd keeps its alarm from the seal on, unless the attempt ends.
- *   <li>EtcdIsShutDownFirst: only a forced switch takes over from an etcd that answers.
+ *       unless it was forced and reports a loss (rule 41).
+ *   <li>OneStoreAcceptsWrites: etcd keeps its alarm from the seal on, unless the attempt ends (rule
+ *       42).
+ *   <li>EtcdIsShutDownFirst: only a forced switch takes over from an etcd that answers (rule 43).
  *   <li>ForeignAlarmsStay: the cluster disarms only its own alarms.
  *   <li>ForeignAlarmsStopSwitches: no copy is sealed while etcd has another CORRUPT alarm.
  *   <li>UndoRestoresWrites: without faults, etcd accepts writes after an undo.
@@ -90,6 +91,7 @@ public final class EtcdMoveRun {
       change.run();
       etcd.write();
       members.forEach(member -> work(member, STEPS_TO_NOTICE));
+ cluster.checkThatEtcdIsStopped();
     }
     world.beginFaults();
   }
@@ -144,11 +146,19 @@ public final class EtcdMoveRun {
       etcd.alarms.add(FOREIGN_ALARM);
       cluster.promote();
       work(leader, STEPS_TO_SEAL);
-      world.require(!cluster.lineage().isSealed(), "ForeignAlarmsStopSwitches", () -> leader.status().toString());
+      world.require(
+          !cluster.lineage().isSealed(),
+          "ForeignAlarmsStopSwitches",
+          () -> leader.status().toString());
       etcd.alarms.remove(FOREIGN_ALARM);
     }
     cluster.promote();
     await("MovesConverge", () -> leader.isAt(EtcdSwitch.AWAITING_SHUTDOWN));
+    if (draws.chance(0.3)) {
+      interfere(draws.chance(0.5) ? etcd.alarms::clear : () -> etcd.authRevision++);
+      world.endFaults();
+      await("MovesConverge", () -> leader.isAt(EtcdSwitch.AWAITING_SHUTDOWN));
+    }
     etcd.running = false;
     await("MovesConverge", cluster::isPrimary);
   }

@@ -1,29 +1,29 @@
 package sys.storage.harness.simulation.standby;
 
-import sys.storage.raft.node.state.auth.Accounts;
-import java.util.ArrayList;
-import java.io.ByteArrayOutputStream;
 import com.google.protobuf.ByteString;
+import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
-import sys.storage.raft.node.state.standby.DataTooLarge;
-import sys.storage.harness.simulation.choice.Draws;
-import sys.storage.raft.node.state.etcd.EtcdRevisions;
-import sys.storage.raft.node.state.lineage.EtcdSource;
 import java.io.IOException;
-import sys.storage.raft.node.state.format.ImportedState;
-import sys.storage.raft.node.state.command.Key;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.SortedMap;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import sys.storage.raft.node.state.auth.User;
-import sys.storage.raft.node.state.command.Value;
-import sys.storage.raft.etcd.api.KeyValue;
+import java.util.function.Predicate;
+import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.raft.etcd.api.Event;
+import sys.storage.raft.etcd.api.KeyValue;
+import sys.storage.raft.node.state.auth.Accounts;
+import sys.storage.raft.node.state.auth.User;
+import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
+import sys.storage.raft.node.state.format.ImportedState;
+import sys.storage.raft.node.state.lineage.EtcdSource;
+import sys.storage.raft.node.state.standby.DataTooLarge;
 
 /** An etcd cluster as one linearizable store, which remembers its keys at every revision. */
 final class ModelEtcd {
@@ -36,7 +36,7 @@ final class ModelEtcd {
 
   final long id;
   final SortedMap<Long, Long> leases = new TreeMap<>();
-  final SortedSet<Long> alarms = new TreeSet<>();
+  final NavigableSet<Long> alarms = new TreeSet<>();
   long authRevision = 2;
   long compacted;
   boolean running = true;
@@ -98,10 +98,16 @@ final class ModelEtcd {
 
   private Event put(String key, long lease) {
     long next = revision() + 1;
-    KeyValue before = keys.getLast().getOrDefault(key, KeyValue.newBuilder().setCreateRevision(next).build());
+    KeyValue before =
+        keys.getLast().getOrDefault(key, KeyValue.newBuilder().setCreateRevision(next).build());
     return Event.newBuilder()
-        .setKv(before.toBuilder().setKey(ByteString.copyFromUtf8(key)).setValue(ByteString.copyFromUtf8("v" + draws.nextLong()))
-            .setModRevision(next).setVersion(before.getVersion() + 1).setLease(lease))
+        .setKv(
+            before.toBuilder()
+                .setKey(ByteString.copyFromUtf8(key))
+                .setValue(ByteString.copyFromUtf8("v" + draws.nextLong()))
+                .setModRevision(next)
+                .setVersion(before.getVersion() + 1)
+                .setLease(lease))
         .build();
   }
 
@@ -133,7 +139,8 @@ final class ModelEtcd {
   /** The only user's password changes with each revision of the accounts. */
   Accounts accounts() {
     var user = new User(Optional.of("hash " + authRevision), new TreeSet<>(), authRevision);
-    return new Accounts(false, authRevision, ByteString.EMPTY, new TreeMap<>(Map.of("app", user)), new TreeMap<>());
+    return new Accounts(
+        false, authRevision, ByteString.EMPTY, new TreeMap<>(Map.of("app", user)), new TreeMap<>());
   }
 
   /** Returns what the conversion of a snapshot file would give. */
@@ -151,8 +158,12 @@ final class ModelEtcd {
     for (KeyValue it : keysAt(revision())) {
       sink.add(
           new sys.storage.raft.node.state.command.KeyValue(
-              Key.of(it.getKey().toStringUtf8()), Value.of(it.getValue().toStringUtf8()),
-              EtcdRevisions.fromEtcd(it.getCreateRevision()), EtcdRevisions.fromEtcd(it.getModRevision()), it.getVersion(), it.getLease()));
+              Key.of(it.getKey().toStringUtf8()),
+              Value.of(it.getValue().toStringUtf8()),
+              EtcdRevisions.fromEtcd(it.getCreateRevision()),
+              EtcdRevisions.fromEtcd(it.getModRevision()),
+              it.getVersion(),
+              it.getLease()));
     }
   }
 }

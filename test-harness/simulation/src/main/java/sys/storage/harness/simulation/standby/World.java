@@ -1,7 +1,7 @@
 package sys.storage.harness.simulation.standby;
 
-import java.io.IOException;
 import com.google.protobuf.ByteString;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
