@@ -1,60 +1,79 @@
 package sys.storage.raft.node.standby;
 
-import sys.storage.raft.node.etcdfile.EtcdConversion;
-import java.nio.channels.Channels;
-import java.util.function.Consumer;
-import sys.storage.raft.node.state.standby.DataTooLarge;
-import java.nio.file.Files;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import sys.storage.raft.node.disk.PrivateFiles;
-import sys.storage.raft.node.state.read.ReadableState;
 import java.nio.file.StandardOpenOption;
+import java.util.function.Consumer;
 import sys.storage.raft.client.admin.TransferProgress;
+import sys.storage.raft.node.disk.PrivateFiles;
+import sys.storage.raft.node.etcdfile.EtcdConversion;
+import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.standby.DataTooLarge;
 
 /** Downloads etcd's snapshot into the data directory, because its format needs random access. */
-public record DownloadedEtcdSnapshots(LocalClusterAccess cluster, StandbyFiles files) implements EtcdSnapshots {
+public record DownloadedEtcdSnapshots(LocalClusterAccess cluster, StandbyFiles files)
+    implements EtcdSnapshots {
   private static final int BUFFER_BYTES = 64 << 10;
 
   /** The download must not take the space that the member needs for its log. */
   private static final long RESERVED_BYTES = 128L << 20;
 
   @Override
-  public PrimaryClient.Snapshot fetch(EtcdClient etcd, long etcdClusterId, Consumer<String> progress)
+  public PrimaryClient.Snapshot fetch(
+      EtcdClient etcd, long etcdClusterId, Consumer<String> progress)
       throws IOException, InterruptedException {
     Path file = files.etcdDownload();
     try {
       download(etcd, file, progress);
       ReadableState state = cluster.state();
-      var target = new EtcdConversion.Target(etcdClusterId, state.featureLevel(), state.historyLimits(), cluster.memoryLimitBytes());
+      var target =
+          new EtcdConversion.Target(
+              etcdClusterId,
+              state.featureLevel(),
+              state.historyLimits(),
+              cluster.memoryLimitBytes());
       EtcdConversion converted =
           EtcdConversion.open(
               file,
               target,
               (work, done, total) -> {
-                progress.accept("converting etcd's snapshot: " + work + ", " + 100 * done / Math.max(1, total) + "%");
+                progress.accept(
+                    "converting etcd's snapshot: "
+                        + work
+                        + ", "
+                        + 100 * done / Math.max(1, total)
+                        + "%");
                 // The caller is a virtual thread, which would keep others from running for seconds.
                 Thread.yield();
               });
-      return new PrimaryClient.Snapshot(0, 0, converted.memoryBytes(), converted.bodyBytes(), converted.body());
+      return new PrimaryClient.Snapshot(
+          0, 0, converted.memoryBytes(), converted.bodyBytes(), converted.body());
     } finally {
       // The conversion keeps the file open, and its space is freed however the load ends.
       Files.deleteIfExists(file);
     }
   }
 
-  private void download(EtcdClient etcd, Path file, Consumer<String> progress) throws IOException, InterruptedException {
+  private void download(EtcdClient etcd, Path file, Consumer<String> progress)
+      throws IOException, InterruptedException {
     long begunNanos = cluster.nanos();
     try (EtcdClient.Snapshot snapshot = etcd.snapshot();
-        OutputStream out = Channels.newOutputStream(PrivateFiles.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE))) {
+        OutputStream out =
+            Channels.newOutputStream(
+                PrivateFiles.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE))) {
       requireSpace(file, snapshot.bytes() + RESERVED_BYTES);
       byte[] buffer = new byte[BUFFER_BYTES];
       long done = 0;
       for (int read; (read = snapshot.body().readNBytes(buffer, 0, buffer.length)) > 0; ) {
         out.write(buffer, 0, read);
         done += read;
-        progress.accept("downloading etcd's snapshot: " + TransferProgress.after(cluster.nanos() - begunNanos, done, snapshot.bytes()).describe());
+        progress.accept(
+            "downloading etcd's snapshot: "
+                + TransferProgress.after(cluster.nanos() - begunNanos, done, snapshot.bytes())
+                    .describe());
       }
     }
   }

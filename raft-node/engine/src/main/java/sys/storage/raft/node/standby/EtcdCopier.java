@@ -1,21 +1,22 @@
 package sys.storage.raft.node.standby;
 
-import sys.storage.raft.node.state.auth.Accounts;
-import sys.storage.raft.node.state.standby.DataTooLarge;
-import java.time.Duration;
-import sys.storage.raft.node.state.lineage.EpochHistory;
-import sys.storage.raft.node.state.standby.EtcdBatch;
-import sys.storage.raft.node.state.etcd.EtcdRevisions;
-import sys.storage.raft.node.state.lineage.EtcdSource;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import sys.storage.raft.node.state.read.ReadableState;
-import sys.storage.raft.node.remedy.Remedy;
-import sys.storage.raft.node.state.lineage.StandbyCommand;
-import java.util.concurrent.TimeUnit;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import sys.storage.raft.node.remedy.Remedy;
+import sys.storage.raft.node.state.auth.Accounts;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
+import sys.storage.raft.node.state.lineage.EpochHistory;
+import sys.storage.raft.node.state.lineage.EtcdSource;
+import sys.storage.raft.node.state.lineage.StandbyCommand;
+import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.standby.DataTooLarge;
+import sys.storage.raft.node.state.standby.EtcdBatch;
+
 /**
  * Proposes etcd's revisions and leases, and notices when only a snapshot can bring the copy up to
  * date. Each proposal names the version that the copy had before etcd was asked, so an answer that
@@ -51,7 +52,10 @@ final class EtcdCopier implements AutoCloseable {
   }
 
   EtcdSource source() throws IOException {
-    return state.lineage().etcd().orElseThrow(() -> new IOException("the cluster has no copy of etcd"));
+    return state
+        .lineage()
+        .etcd()
+        .orElseThrow(() -> new IOException("the cluster has no copy of etcd"));
   }
 
   /**
@@ -87,7 +91,9 @@ final class EtcdCopier implements AutoCloseable {
     }
   }
 
-  /** Copies one batch of revisions if the cluster is behind, and returns whether it has caught up. */
+  /**
+   * Copies one batch of revisions if the cluster is behind, and returns whether it has caught up.
+   */
   boolean copyTowards(EtcdClient etcd, long target) throws IOException, InterruptedException {
     if (revision() < target) {
       try {
@@ -143,7 +149,8 @@ final class EtcdCopier implements AutoCloseable {
     return same;
   }
 
-  private void propose(EtcdBatch batch, long version, long reached) throws IOException, InterruptedException {
+  private void propose(EtcdBatch batch, long version, long reached)
+      throws IOException, InterruptedException {
     if (!batch.isEmpty()) {
       long currentAt = lag.currentAt(EPOCH, reached).orElse(0);
       for (StandbyCommand command : batch.commands(version, currentAt, cluster.newId())) {

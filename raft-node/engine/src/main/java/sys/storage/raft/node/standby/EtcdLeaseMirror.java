@@ -1,15 +1,16 @@
 package sys.storage.raft.node.standby;
 
-import java.util.Collection;
-import sys.storage.raft.node.state.standby.EtcdBatch;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import sys.storage.raft.node.state.read.ReadableState;
-import java.util.stream.Stream;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.standby.EtcdBatch;
+
 /**
  * Copies etcd's leases, which a watch does not report. A client may revoke a lease and grant its ID
  * again with another TTL, so known leases are looked up too. Not thread-safe.
@@ -40,7 +41,8 @@ final class EtcdLeaseMirror {
    *
    * @param refreshed how many of the known leases to look up again, in turn
    */
-  void addChanges(EtcdClient etcd, int refreshed, EtcdBatch batch) throws IOException, InterruptedException {
+  void addChanges(EtcdClient etcd, int refreshed, EtcdBatch batch)
+      throws IOException, InterruptedException {
     var theirs = new TreeSet<>(etcd.leaseIds());
     // A revoked lease stays until the watch has delivered the deletion of its keys.
     for (long id : state.leaseIds().filter(it -> !theirs.contains(it)).sorted().toArray()) {
@@ -49,13 +51,16 @@ final class EtcdLeaseMirror {
       }
     }
     var wanted = new LinkedHashSet<Long>();
-    Stream.concat(theirs.tailSet(lastRefreshed, false).stream(), theirs.stream()).limit(refreshed).forEach(wanted::add);
+    Stream.concat(theirs.tailSet(lastRefreshed, false).stream(), theirs.stream())
+        .limit(refreshed)
+        .forEach(wanted::add);
     lastRefreshed = wanted.isEmpty() ? lastRefreshed : wanted.getLast();
     theirs.stream().filter(id -> state.secondsOfLease(id).isEmpty()).forEach(wanted::add);
     lookUp(etcd, wanted, batch);
   }
 
-  private void lookUp(EtcdClient etcd, Collection<Long> ids, EtcdBatch batch) throws IOException, InterruptedException {
+  private void lookUp(EtcdClient etcd, Collection<Long> ids, EtcdBatch batch)
+      throws IOException, InterruptedException {
     for (EtcdClient.Lease lease : etcd.leases(ids)) {
       if (!state.secondsOfLease(lease.id()).equals(OptionalLong.of(lease.grantedSeconds()))) {
         batch.grant(lease.id(), lease.grantedSeconds());

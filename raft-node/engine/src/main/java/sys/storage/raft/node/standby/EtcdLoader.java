@@ -1,12 +1,15 @@
 package sys.storage.raft.node.standby;
 
-import java.util.function.Consumer;
-import sys.storage.raft.node.state.standby.DataTooLarge;
-import java.time.Duration;
-import sys.storage.raft.node.state.lineage.EtcdSource;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
-/** Loads snapshots of an etcd, with pauses that keep failing attempts cheap for it. Not thread-safe. */
+import java.util.function.Consumer;
+import sys.storage.raft.node.state.lineage.EtcdSource;
+import sys.storage.raft.node.state.standby.DataTooLarge;
+
+/**
+ * Loads snapshots of an etcd, with pauses that keep failing attempts cheap for it. Not thread-safe.
+ */
 final class EtcdLoader implements AutoCloseable {
   private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
@@ -34,7 +37,9 @@ final class EtcdLoader implements AutoCloseable {
     request = Optional.of(reason);
   }
 
-  /** Only a snapshot gets past a revision that the cluster cannot hold, once its data is deleted. */
+  /**
+   * Only a snapshot gets past a revision that the cluster cannot hold, once its data is deleted.
+   */
   void requestAfter(DataTooLarge obstacle) {
     request("etcd had data that this cluster cannot hold");
     failure = Optional.of(obstacle);
@@ -42,7 +47,9 @@ final class EtcdLoader implements AutoCloseable {
 
   /** Why a snapshot is needed, if one is. */
   Optional<String> reason() {
-    return cluster.state().lineage().copiesEtcd() ? request : Optional.of("the cluster has no usable copy of etcd");
+    return cluster.state().lineage().copiesEtcd()
+        ? request
+        : Optional.of("the cluster has no usable copy of etcd");
   }
 
   boolean isLoading() {
@@ -56,17 +63,21 @@ final class EtcdLoader implements AutoCloseable {
       throw failure.get();
     }
     // A refusal stays in the status until a snapshot shows that its cause is gone.
-    Consumer<String> shown = failure.filter(DataTooLarge.class::isInstance).isPresent() ? _ -> {} : progress;
+    Consumer<String> shown =
+        failure.filter(DataTooLarge.class::isInstance).isPresent() ? _ -> {} : progress;
     shown.accept("waiting for a snapshot, because " + reason().orElse("one was requested"));
     if (begunNanos - nextNanos < 0) {
       return LOOK;
     }
     try {
-      load = Optional.of(new PrimarySnapshotLoader(cluster, snapshots.fetch(etcd, clusterId, shown)));
+      load =
+          Optional.of(new PrimarySnapshotLoader(cluster, snapshots.fetch(etcd, clusterId, shown)));
     } catch (IOException e) {
       failure = Optional.of(e);
-      long pause = (cluster.nanos() - begunNanos) * (e instanceof DataTooLarge ? PAUSE_PER_DOWNLOAD : 1);
-      nextNanos = cluster.nanos() + Math.clamp(pause, SHORTEST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos());
+      long pause =
+          (cluster.nanos() - begunNanos) * (e instanceof DataTooLarge ? PAUSE_PER_DOWNLOAD : 1);
+      nextNanos =
+          cluster.nanos() + Math.clamp(pause, SHORTEST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos());
       throw e;
     }
     failure = Optional.empty();

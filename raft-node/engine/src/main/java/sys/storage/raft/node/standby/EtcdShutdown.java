@@ -1,10 +1,10 @@
 package sys.storage.raft.node.standby;
 
-import java.util.Comparator;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
-import java.util.function.LongSupplier;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import sys.storage.raft.node.standby.EtcdClient.Probe;
 
@@ -33,19 +33,23 @@ final class EtcdShutdown {
   }
 
   /** Probes once, and returns an address at which etcd still answers, preferably an endpoint. */
-  Optional<Probe> look(EtcdClient etcd, long clusterId, List<String> memberUrls) throws InterruptedException {
+  Optional<Probe> look(EtcdClient etcd, long clusterId, List<String> memberUrls)
+      throws InterruptedException {
     long askedNanos = nanos.getAsLong();
     List<String> endpoints = etcd.endpoints();
     // While an endpoint answers, the other URLs do not matter, and their timeouts would cost time.
     List<String> urls = silentRounds == 0 ? endpoints : withMembers(endpoints, memberUrls);
     List<Probe> probes = etcd.probe(urls, PROBE_TIMEOUT);
-    Optional<Probe> answer = probes.stream().filter(it -> mayBeEtcd(it, clusterId, endpoints)).findFirst();
+    Optional<Probe> answer =
+        probes.stream().filter(it -> mayBeEtcd(it, clusterId, endpoints)).findFirst();
     if (answer.isPresent()) {
       silentRounds = 0;
     } else if (silentRounds++ == 0) {
       silentSinceNanos = askedNanos;
     }
-    complete = silentRounds > 1 && nanos.getAsLong() - silentSinceNanos >= patience(probes, endpoints).toNanos();
+    complete =
+        silentRounds > 1
+            && nanos.getAsLong() - silentSinceNanos >= patience(probes, endpoints).toNanos();
     return answer;
   }
 

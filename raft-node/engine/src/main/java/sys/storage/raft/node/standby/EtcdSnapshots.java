@@ -1,7 +1,7 @@
 package sys.storage.raft.node.standby;
 
-import java.util.function.Consumer;
 import java.io.IOException;
+import java.util.function.Consumer;
 import sys.storage.raft.node.state.standby.DataTooLarge;
 
 /** Gets snapshots of an etcd in the format that a standby loads. */

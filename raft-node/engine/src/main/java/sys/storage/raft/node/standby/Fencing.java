@@ -1,12 +1,12 @@
 package sys.storage.raft.node.standby;
 
-import sys.storage.raft.node.state.read.ReadableState;
 import java.io.IOException;
 import java.util.Optional;
 import sys.storage.raft.node.state.lineage.EpochHistory;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.ReplicationPosition;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /**
  * Makes a former primary stop accepting writes after a standby was promoted without its consent
@@ -85,7 +85,8 @@ public final class Fencing {
       return Optional.of(
           "this cluster has taken over from etcd, and stays the primary: remove replicaOf, also from the manifest that was applied. To move back, use raft-node export");
     }
-    return Optional.of("this cluster has data of its own, and stays the primary: create a new cluster to follow etcd")
+    return Optional.of(
+            "this cluster has data of its own, and stays the primary: create a new cluster to follow etcd")
         .filter(_ -> state.revision() > 0);
   }
 

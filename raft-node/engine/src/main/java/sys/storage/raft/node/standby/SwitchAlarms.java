@@ -1,17 +1,18 @@
 package sys.storage.raft.node.standby;
 
-import sys.storage.raft.etcd.api.AlarmMember;
-import sys.storage.raft.etcd.api.AlarmType;
 import com.google.common.hash.Hashing;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.UUID;
+import sys.storage.raft.etcd.api.AlarmMember;
+import sys.storage.raft.etcd.api.AlarmType;
+
 /**
  * The CORRUPT alarms with which this cluster stops an etcd's writes. An alarm's member ID is a tag:
  * a hash of the cluster's ID, followed by the role version of one attempt to switch. Only alarms of
- * earlier versions are disarmed, so neither a deposed leader nor a delayed call can remove the alarm
- * on which a switch relies. One thread makes the calls, and any thread may read the findings.
+ * earlier versions are disarmed, so neither a deposed leader nor a delayed call can remove the
+ * alarm on which a switch relies. One thread makes the calls, and any thread may read the findings.
  */
 final class SwitchAlarms {
   private static final int VERSION_BITS = 24;
@@ -29,7 +30,9 @@ final class SwitchAlarms {
    * @param foreign the member ID of a CORRUPT alarm that this cluster has not raised
    */
   record Found(boolean raised, OptionalLong foreign) {
-    /** Two clusters must not both continue one etcd's revisions, and none those of a damaged etcd. */
+    /**
+     * Two clusters must not both continue one etcd's revisions, and none those of a damaged etcd.
+     */
     void requireNoForeignAlarm() throws CopyRefused {
       if (foreign.isPresent()) {
         throw new CopyRefused(
@@ -41,7 +44,9 @@ final class SwitchAlarms {
 
   SwitchAlarms(UUID cluster) {
     this.prefix =
-        Hashing.sha256().hashUnencodedChars(cluster.toString()).asLong() & Long.MAX_VALUE & ~VERSION_MASK;
+        Hashing.sha256().hashUnencodedChars(cluster.toString()).asLong()
+            & Long.MAX_VALUE
+            & ~VERSION_MASK;
   }
 
   static boolean mayExistAt(long roleVersion) {

@@ -1,10 +1,11 @@
 package sys.storage.raft.node.standby;
 
-import sys.storage.raft.client.admin.ComparisonStatus;
-import java.time.Duration;
 import java.io.IOException;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raft.client.admin.ComparisonStatus;
+
 /** The checks of one switch that run while etcd still accepts writes. Not thread-safe. */
 final class SwitchPreparation implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(SwitchPreparation.class);
@@ -44,13 +45,17 @@ final class SwitchPreparation implements AutoCloseable {
       comparedNanos = cluster.nanos();
       return comparison.step(etcd);
     }
-    String finding = status.message() + status.examples().stream().findFirst().map(it -> " (" + it + ")").orElse("");
+    String finding =
+        status.message()
+            + status.examples().stream().findFirst().map(it -> " (" + it + ")").orElse("");
     if (status.state().equals(ComparisonStatus.DIFFERENT) && !reloaded) {
       log.warn("the copy of etcd is loaded again, because {}", finding);
       reloaded = true;
       loader.request(finding);
     } else if (cluster.nanos() - comparedNanos < RETRY.toNanos()) {
-      throw new CopyRefused("the switch waits, because %s. Run raft-node etcd compare for details".formatted(finding));
+      throw new CopyRefused(
+          "the switch waits, because %s. Run raft-node etcd compare for details"
+              .formatted(finding));
     }
     restart();
     return Duration.ZERO;
@@ -58,7 +63,8 @@ final class SwitchPreparation implements AutoCloseable {
 
   /** Only the revision of etcd's users shows whether a password has changed since the snapshot. */
   void requireKnownPasswords(EtcdClient etcd) throws IOException, InterruptedException {
-    if (!cluster.state().rights().accounts().users().isEmpty() && etcd.authState().revision().isEmpty()) {
+    if (!cluster.state().rights().accounts().users().isEmpty()
+        && etcd.authState().revision().isEmpty()) {
       throw new CopyRefused(
           "this etcd 3.4 does not show whether a password has changed: let the members read /metrics at its endpoints, upgrade it, or force the switch");
     }

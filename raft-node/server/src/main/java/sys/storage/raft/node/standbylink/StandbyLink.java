@@ -1,9 +1,5 @@
 package sys.storage.raft.node.standbylink;
 
-import sys.storage.raft.node.standby.DownloadedEtcdSnapshots;
-import sys.storage.raft.node.standby.EtcdReplicator;
-import sys.storage.raft.client.admin.PromotionMode;
-import sys.storage.raft.node.standby.Replicator;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,15 +9,19 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.admin.PrimaryAccess;
+import sys.storage.raft.client.admin.PromotionMode;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.etcdlink.GrpcEtcdClient;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.UncaughtErrors;
+import sys.storage.raft.node.standby.DownloadedEtcdSnapshots;
+import sys.storage.raft.node.standby.EtcdReplicator;
 import sys.storage.raft.node.standby.Fencing;
 import sys.storage.raft.node.standby.MemberClusterAccess;
 import sys.storage.raft.node.standby.PrimaryClient;
+import sys.storage.raft.node.standby.Replicator;
 import sys.storage.raft.node.standby.StandbyAdmission;
 import sys.storage.raft.node.standby.StandbyFiles;
 import sys.storage.raft.node.standby.StandbyReplicator;
@@ -31,8 +31,8 @@ import sys.storage.raft.node.tls.StandbyClientTls;
 
 /**
  * A member's thread for calls to another cluster. The leader of a standby runs a {@link
- * Replicator}. After a promotion without a hand-over, every member that has the former
- * primary's endpoints and credentials fences that cluster.
+ * Replicator}. After a promotion without a hand-over, every member that has the former primary's
+ * endpoints and credentials fences that cluster.
  */
 public final class StandbyLink implements AutoCloseable {
 
@@ -194,7 +194,9 @@ public final class StandbyLink implements AutoCloseable {
     Lineage lineage = cluster.state().lineage();
     if (lineage.role().copies()) {
       StandbyStatus.Copying status = running.status();
-      logOnce(status.state() + status.etcd().map(StandbyStatus.EtcdSwitch::step).orElse(""), "standby: " + status.message());
+      logOnce(
+          status.state() + status.etcd().map(StandbyStatus.EtcdSwitch::step).orElse(""),
+          "standby: " + status.message());
     } else {
       log.info("this cluster is now the primary of epoch {}", lineage.epochs().number());
     }
@@ -204,7 +206,11 @@ public final class StandbyLink implements AutoCloseable {
   private Replicator replicator(boolean ofEtcd) {
     if (copier.filter(it -> (it instanceof EtcdReplicator) == ofEtcd).isEmpty()) {
       stopCopying();
-      copier = Optional.of(ofEtcd ? new EtcdReplicator(cluster, new DownloadedEtcdSnapshots(cluster, files)) : new StandbyReplicator(cluster));
+      copier =
+          Optional.of(
+              ofEtcd
+                  ? new EtcdReplicator(cluster, new DownloadedEtcdSnapshots(cluster, files))
+                  : new StandbyReplicator(cluster));
     }
     return copier.orElseThrow();
   }

@@ -91,7 +91,7 @@ public final class EtcdMoveRun {
       change.run();
       etcd.write();
       members.forEach(member -> work(member, STEPS_TO_NOTICE));
- cluster.checkThatEtcdIsStopped();
+      cluster.checkThatEtcdIsStopped();
     }
     world.beginFaults();
   }
