@@ -333,7 +333,7 @@ public final class ApiServerWrites implements KubernetesWrites {
                     new KubernetesClientException(
                         "pod %s has changed".formatted(name), CONFLICT, null));
     Map<String, Object> metadata = PodMetadata.patch(cluster, statefulSet(cluster), pod);
-    pods.withName(name)
+    pods.resource(pod)
         .patch(PatchContext.of(PatchType.JSON_MERGE), JSON.asJson(Map.of("metadata", metadata)));
   }
 

@@ -93,7 +93,9 @@ public final class EditedCluster {
     files = new MountedFiles(api);
     additions = new Additions(api);
     clusters = api.types().ofKind("storage.sys/v1", "RaftCluster").orElseThrow();
-    client = InProcessHttp.client(api, incidents);
+    client =
+        InProcessHttp.client(
+            api, incidents, (method, path, _) -> OperatorRole.refusal(method, path));
     this.operators = operators;
     installOperator();
   }
