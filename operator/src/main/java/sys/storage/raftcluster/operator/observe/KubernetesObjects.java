@@ -127,7 +127,11 @@ public record KubernetesObjects(
             mislabelled(cluster, names, pieces, all),
             former(cluster, names, pieces, pods, claims, memory),
             CreationFailures.latest(set, pods, events),
-            ObservedRollout.of(pieces.values(), claims, MemoryGuard.reduction(cluster, set)),
+            ObservedRollout.of(
+                pieces.values(),
+                claims,
+                MemoryGuard.reduction(cluster, set),
+                ServingLabel.outdated(cluster, all)),
             memory,
             now),
         pods(cluster, names::ordinal, set, pods, podEvents, now),

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import sys.storage.raftcluster.operator.workload.MemoryReduction;
 
 /**
@@ -16,21 +17,27 @@ import sys.storage.raftcluster.operator.workload.MemoryReduction;
  *     counts as outdated until then, although it may be
  * @param capacities the real size of each claim's volume in bytes, by the claim's name
  * @param memory the spec's update, if it may leave the members less memory
+ * @param misrouted the pods whose serving label is missing or wrong
  */
 public record ObservedRollout(
-    boolean templatePending, Map<String, Long> capacities, Optional<MemoryReduction> memory) {
+    boolean templatePending,
+    Map<String, Long> capacities,
+    Optional<MemoryReduction> memory,
+    Set<String> misrouted) {
   /** Kubernetes has nothing left to do. */
   public static final ObservedRollout COMPLETE =
-      new ObservedRollout(false, Map.of(), Optional.empty());
+      new ObservedRollout(false, Map.of(), Optional.empty(), Set.of());
 
   public ObservedRollout {
     capacities = Map.copyOf(capacities);
+    misrouted = Set.copyOf(misrouted);
   }
 
   static ObservedRollout of(
       Collection<HasMetadata> objects,
       Collection<PersistentVolumeClaim> claims,
-      Optional<MemoryReduction> memory) {
+      Optional<MemoryReduction> memory,
+      Set<String> misrouted) {
     var capacities = new HashMap<String, Long>();
     for (PersistentVolumeClaim claim : claims) {
       Optional.ofNullable(claim.getStatus())
@@ -42,6 +49,7 @@ public record ObservedRollout(
         objects.stream()
             .anyMatch(it -> it instanceof StatefulSet set && !KubernetesObjects.isObserved(set)),
         capacities,
-        memory);
+        memory,
+        misrouted);
   }
 }

@@ -68,10 +68,14 @@ final class ChangeRules {
     return ordered.map(hold -> inPlaceOf(rest, hold)).orElse(rest);
   }
 
-  /** A learner may take minutes to catch up, and a drain should not have to wait for that. */
+  /**
+   * A learner may take minutes to catch up, and neither a drain nor clients should wait for that.
+   */
   private static Optional<Action> whileCatchingUp(Situation situation, Action change) {
     return change instanceof Action.CatchUp && situation.anyCatchingUp()
-        ? Evictions.adjust(situation).or(() -> LeaderEvacuation.next(situation))
+        ? Evictions.adjust(situation)
+            .or(() -> LeaderEvacuation.next(situation))
+            .or(() -> PodRules.servingLabel(situation.seen()))
         : Optional.empty();
   }
 

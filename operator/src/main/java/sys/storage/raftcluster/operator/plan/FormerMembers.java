@@ -40,7 +40,7 @@ final class FormerMembers {
                 seen.claims().values().stream().map(ObservedClaim::uid),
                 replicas(seen).map(replica -> replica.pod().uid())))
         .or(() -> select(desired, Optional.of(survivor)))
-        .or(() -> PodRules.label(seen, pod -> desired.names().ordinal(pod).isPresent()));
+        .or(() -> PodRules.servingLabel(seen));
   }
 
   static Optional<Action> next(Situation situation) {

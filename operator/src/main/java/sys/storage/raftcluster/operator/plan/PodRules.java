@@ -42,14 +42,29 @@ final class PodRules {
   /**
    * Gives a pod the labels of the spec instead of waiting. That needs no leader, because a network
    * policy may require the labels. It delays no other action, because the patch may be refused.
+   * Only the serving label also precedes the actions that {@link #yieldsToServingLabel} names.
    */
   static Action labelWhileIdle(Observation seen, Action planned) {
-    return planned instanceof Action.Hold || planned instanceof Action.Settled
-        ? label(seen, _ -> true).orElse(planned)
-        : planned;
+    if (planned instanceof Action.Hold || planned instanceof Action.Settled) {
+      return servingLabel(seen).or(() -> label(seen, _ -> true)).orElse(planned);
+    }
+    return yieldsToServingLabel(seen, planned) ? servingLabel(seen).orElse(planned) : planned;
   }
 
-  static Optional<Action> label(Observation seen, Predicate<String> which) {
+  /** A refused growth is retried forever, and a rolling update could stop the last labelled pod. */
+  private static boolean yieldsToServingLabel(Observation seen, Action planned) {
+    return (planned instanceof Action.GrowClaim && seen.recorded().growthRefused())
+        || (planned instanceof Action.DeletePod deletion
+            && seen.pods().values().stream()
+                .anyMatch(
+                    pod -> pod.uid().equals(deletion.uid()) && pod.ready() && pod.outdated()));
+  }
+
+  static Optional<Action> servingLabel(Observation seen) {
+    return label(seen, seen.workload().rollout().misrouted()::contains);
+  }
+
+  private static Optional<Action> label(Observation seen, Predicate<String> which) {
     return seen.workload().unlabelled().entrySet().stream()
         .filter(pod -> which.test(pod.getKey()))
         .min(Map.Entry.comparingByKey())

@@ -52,11 +52,16 @@ public final class PodMetadata {
     return pods.stream().filter(pod -> !changes(cluster, pinned, pod).isEmpty()).toList();
   }
 
-  /** Returns the merge patch of a pod's metadata, which also restores its selector label. */
+  /**
+   * Returns the merge patch of a pod's metadata. The selector label and the serving label get a
+   * patch of their own, because the API server may refuse the user's entries.
+   */
   public static Map<String, Object> patch(RaftCluster cluster, Optional<StatefulSet> set, Pod pod) {
-    MetadataPatch patch = changes(cluster, set.flatMap(PinnedPodTemplate::pinnedMetadata), pod);
-    patch.labels().putAll(Labels.selector(cluster.getMetadata().getName()));
-    return patch.toMergePatch();
+    var own = new TreeMap<>(Labels.selector(cluster.getMetadata().getName()));
+    ServingLabel.change(cluster, pod).ifPresent(it -> own.put(ServingLabel.KEY, it));
+    return pod.getMetadata().getLabels().entrySet().containsAll(own.entrySet())
+        ? changes(cluster, set.flatMap(PinnedPodTemplate::pinnedMetadata), pod).toMergePatch()
+        : Map.of("resourceVersion", pod.getMetadata().getResourceVersion(), "labels", own);
   }
 
   private static MetadataPatch changes(RaftCluster cluster, Optional<ObjectMeta> pinned, Pod pod) {

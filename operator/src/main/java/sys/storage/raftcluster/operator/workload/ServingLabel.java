@@ -1,7 +1,10 @@
 package sys.storage.raftcluster.operator.workload;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import java.util.Collection;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import sys.storage.raftcluster.api.RaftCluster;
 
 /**
@@ -17,6 +20,14 @@ public final class ServingLabel {
   static final String KEY = "storage.sys/serving";
 
   private ServingLabel() {}
+
+  /** The names of the pods on which the label is missing or wrong. */
+  public static Set<String> outdated(RaftCluster cluster, Collection<Pod> pods) {
+    return pods.stream()
+        .filter(pod -> change(cluster, pod).isPresent())
+        .map(pod -> pod.getMetadata().getName())
+        .collect(Collectors.toSet());
+  }
 
   /** The value that the pod must get; empty if it has that value, or is a read replica. */
   static Optional<String> change(RaftCluster cluster, Pod pod) {

@@ -108,6 +108,26 @@ class ClientRoutingTest {
     assertThat(selected()).containsExactlyInAnyOrder("demo-0", "demo-1", "demo-3");
   }
 
+  @Test
+  void theServingLabelDoesNotDependOnTheUsersLabels() {
+    cluster.setSpec(Specs.replicas(3));
+    repair(ManagedObject.STATEFUL_SET);
+    createPod("demo", 0);
+    var pod = client.pods().inNamespace("default").withName("demo-0");
+    pod.patch(
+        PatchContext.of(PatchType.JSON_MERGE),
+        "{\"metadata\": {\"annotations\": {\"storage.sys/spec-labels\": \"version\"}}}");
+    cluster.setSpec(
+        Specs.edited(Specs.replicas(3), Map.of("podLabels", Map.of("version", "1.2+3"))));
+
+    assertThat(observe().rollout().misrouted()).containsExactly("demo-0");
+    writes.labelPod(cluster, "demo-0", pod.get().getMetadata().getResourceVersion());
+    assertThat(observe().rollout().misrouted()).isEmpty();
+
+    assertThat(selected()).containsExactly("demo-0");
+    assertThat(pod.get().getMetadata().getLabels()).doesNotContainKey("version");
+  }
+
   private Service expose(String type, Map<String, String> annotations) {
     var fields = Map.of("clientService", Map.of("type", type, "annotations", annotations));
     cluster.setSpec(Specs.edited(Specs.replicas(3), fields));

@@ -14,6 +14,14 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
 class FirstRulesTest {
 
   @Test
+  void theServingLabelPrecedesARefusedGrowthAndTheNextRestart() {
+    var label = new Action.LabelPod("demo-1", "1");
+    assertThat(new Scene().mislabelled("demo-1").smallClaim(1).growthWasRefused().plan())
+        .isEqualTo(label);
+    assertThat(new Scene().mislabelled("demo-1").outdated(2).plan()).isEqualTo(label);
+  }
+
+  @Test
   void nothingIsToBeDoneForAHealthyCluster() {
     assertThat(new Scene().plan()).isEqualTo(new Action.Settled());
   }

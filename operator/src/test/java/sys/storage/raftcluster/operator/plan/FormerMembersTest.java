@@ -51,6 +51,8 @@ class FormerMembersTest {
 
     assertThat(scene.formerDisks(0, 1, 2).servedBy(1).plan())
         .isInstanceOf(Action.ForceNewCluster.class);
+    assertThat(scene.withoutUsersLabels("demo-2").plan())
+        .isInstanceOf(Action.ForceNewCluster.class);
     assertThat(scene.mislabelled("demo-2").plan()).isEqualTo(new Action.LabelPod("demo-2", "1"));
   }
 

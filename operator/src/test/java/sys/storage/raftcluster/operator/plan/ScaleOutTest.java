@@ -33,6 +33,12 @@ class ScaleOutTest {
   }
 
   @Test
+  void theServingLabelDoesNotWaitForALearner() {
+    assertThat(threeToFive().learner(member(3)).lags(member(3)).mislabelled("demo-1").plan())
+        .isEqualTo(new Action.LabelPod("demo-1", "1"));
+  }
+
+  @Test
   void noMoreLearnersCatchUpAtOnceThanAllowed() {
     assertThat(threeToFive().learner(member(3)).lags(member(3)).plan())
         .isEqualTo(new Action.CatchUp(LEADER, members(3)));

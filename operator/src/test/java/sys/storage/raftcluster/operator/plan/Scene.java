@@ -32,6 +32,9 @@ import sys.storage.raftcluster.operator.observe.LookupResult;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
+import sys.storage.raftcluster.operator.observe.ObservedPrimary;
+import sys.storage.raftcluster.operator.observe.ObservedRollout;
+import sys.storage.raftcluster.operator.observe.ObservedTls;
 import sys.storage.raftcluster.operator.observe.ObservedWorkload;
 import sys.storage.raftcluster.operator.observe.PodProblem;
 import sys.storage.raftcluster.operator.observe.Readiness;
@@ -50,6 +53,7 @@ final class Scene extends Wishes {
   static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
   private Map<String, String> unlabelled = Map.of();
+  private Set<String> misrouted = Set.of();
   private final SortedMap<Integer, ObservedPod> pods = new TreeMap<>();
   private final SortedMap<Integer, ObservedClaim> claims = new TreeMap<>();
   private final SortedMap<Integer, LookupResult<NodeStatus>> nodes = new TreeMap<>();
@@ -398,6 +402,11 @@ final class Scene extends Wishes {
   }
 
   Scene mislabelled(String pod) {
+    misrouted = Set.of(pod);
+    return withoutUsersLabels(pod);
+  }
+
+  Scene withoutUsersLabels(String pod) {
     unlabelled = Map.of(pod, "1");
     return this;
   }
@@ -449,7 +458,11 @@ final class Scene extends Wishes {
             Map.of(),
             unlabelled,
             former,
-            AdminSecrets.NONE),
+            AdminSecrets.NONE,
+            ObservedTls.PLAIN,
+            ObservedPrimary.NONE,
+            new ObservedRollout(false, Map.of(), Optional.empty(), misrouted),
+            Optional.empty()),
         pods,
         claims,
         answers,
