@@ -33,6 +33,7 @@ public final class Story {
   private final OtherWriters otherWriters;
   private final List<String> told = new ArrayList<>();
   private int replicas = 3;
+  private boolean moving;
   private int gibibytes = 1;
 
   public Story(EditedCluster cluster, long seed) {
@@ -88,6 +89,17 @@ public final class Story {
     settle();
   }
 
+  /** Plays a chapter at a random point of a move to another storage class. */
+  public void chapterDuringMove() throws InterruptedException {
+    moving = true;
+    cluster.members.store(1 << 20);
+    specify();
+    for (int left = random.nextInt(40); left > 0; left--) {
+      cluster.pass();
+    }
+    chapter();
+  }
+
   private void specify() {
     ObjectNode label = Json.object().put("team", "t" + random.nextInt(3));
     told.add("%d replicas of %d GiB, labels %s".formatted(replicas, gibibytes, label));
@@ -101,6 +113,9 @@ public final class Story {
               .put("replicas", replicas)
               .put("storageSize", gibibytes + "Gi")
               .set("labels", label);
+          if (moving) {
+            Json.child(object, "spec").put("storageClassName", "fast").put("replaceVolumes", true);
+          }
           // Labels restart nothing, and some changes are to include a rolling update.
           Json.child(object, "spec", "podAnnotations").put("restarted", "r" + replicas % 2);
           return object;
@@ -138,7 +153,7 @@ public final class Story {
   private boolean isTold() {
     String text = conditions();
     return cluster.obstacles().stream().anyMatch(text::contains)
-        || (replicas < 3 && text.contains(SCALE_FIRST) && cluster.hasDeletedClaim());
+        || (replicas < 3 && text.contains(SCALE_FIRST) && (moving || cluster.hasDeletedClaim()));
   }
 
   private String conditions() {

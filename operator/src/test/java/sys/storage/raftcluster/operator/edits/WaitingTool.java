@@ -30,6 +30,11 @@ final class WaitingTool {
               .anyMatch(it -> runs(it, spec)),
           name + " has another image or environment");
       JsonNode claim = find(cluster, "persistentvolumeclaims", "data-" + name);
+      String storageClass = spec.path("storageClassName").asText("");
+      require(
+          storageClass.isEmpty()
+              || storageClass.equals(claim.at("/spec/storageClassName").asText()),
+          name + " has another storage class");
       require(
           bytes(claim.at("/status/capacity/storage")) >= bytes(spec.path("storageSize")),
           name + " has a smaller volume");

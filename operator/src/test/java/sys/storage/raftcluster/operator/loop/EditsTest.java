@@ -73,6 +73,20 @@ class EditsTest {
   }
 
   @Test
+  void aMoveOfStorageConvergesOrSaysWhy(@TempDir Path volumes) throws InterruptedException {
+    for (long seed = SEED; seed < SEED + Math.ceilDiv(SEQUENCES, 6); seed++) {
+      var story = new Story(cluster(volumes, EditsTest::writes), seed);
+      try {
+        story.begin();
+        story.chapterDuringMove();
+      } catch (RuntimeException | Broken e) {
+        throw new IllegalStateException(
+            "make test-edits EDITS_SEED=%d SEQUENCES=1".formatted(seed), e);
+      }
+    }
+  }
+
+  @Test
   void aTrueBackupConditionHasItsEvidence() {
     var story = new BackupStory();
     int stories = Math.ceilDiv(SEQUENCES, BackupStory.CHAPTERS);
@@ -101,13 +115,16 @@ class EditsTest {
     KubernetesWrites make(KubernetesClient client, Clock clock);
   }
 
+  private static EditedCluster cluster(Path volumes, Writers writers) {
+    return new EditedCluster(
+        volumes,
+        types,
+        (client, nodes, clock) -> TestOperator.of(writers.make(client, clock), nodes, clock));
+  }
+
   private static int play(Path volumes, long seed, int chapters, Writers writers)
       throws InterruptedException {
-    var cluster =
-        new EditedCluster(
-            volumes,
-            types,
-            (client, nodes, clock) -> TestOperator.of(writers.make(client, clock), nodes, clock));
+    EditedCluster cluster = cluster(volumes, writers);
     var story = new Story(cluster, seed);
     for (int chapter = 0; chapter < chapters; chapter++) {
       try {
