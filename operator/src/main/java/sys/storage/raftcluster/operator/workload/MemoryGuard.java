@@ -28,7 +28,10 @@ public final class MemoryGuard {
   /** Annotation that is present while the larger template is used in place of the spec's. */
   private static final String REFUSED = "storage.sys/update-refused";
 
-  /** The prefix of the annotations that {@link PinnedPodTemplate} writes. */
+  /** Annotation with the capacity in MiB from before a raise, until that raise is in effect. */
+  private static final String RAISED_FROM = "storage.sys/pod-capacity-raised-from";
+
+  /** The prefix of the annotations that describe the template in use. */
   private static final String OF_PINNED_TEMPLATE = "storage.sys/pod-";
 
   private static final KubernetesSerialization JSON = new KubernetesSerialization();
@@ -50,8 +53,13 @@ public final class MemoryGuard {
       return Optional.of(new MemoryReduction(Optional.empty(), cluster.getSpec(), false));
     }
     PodMemory current = PodMemory.of(existing.get().getSpec().getTemplate());
-    PodMemory from = larger(existing.get()).map(it -> PodMemory.of(parse(it))).orElse(current);
+    PodMemory from = before(existing.get());
     PodMemory to = PodMemory.of(cluster.getSpec().resources(), cluster.getSpec().env());
+    if (raisedFrom(existing.get()).filter(former -> former <= to.capacity()).isPresent()
+        && !to.isFarTooSmallFor(recordedData(cluster))) {
+      // The voters still run with no more than this, so a rollback takes nothing from them.
+      return Optional.empty();
+    }
     return to.capacity() < from.capacity() || (from.limit().isEmpty() && to.limit().isPresent())
         ? Optional.of(new MemoryReduction(Optional.of(from), cluster.getSpec(), current.equals(to)))
         : Optional.empty();
@@ -79,6 +87,12 @@ public final class MemoryGuard {
       } else if (annotation(set, LARGER).isPresent()) {
         // An annotation that is merely no longer wanted would not count as drift.
         annotations.put(LARGER, "");
+      }
+      long former = raisedFrom(set).orElseGet(() -> before(set).capacity());
+      if (former < PodMemory.of(wanted.template()).capacity()) {
+        annotations.put(RAISED_FROM, Long.toString(former));
+      } else if (annotation(set, RAISED_FROM).isPresent()) {
+        annotations.put(RAISED_FROM, "");
       }
     }
     return new Choice(wanted.template(), annotations);
@@ -112,6 +126,22 @@ public final class MemoryGuard {
     return annotation(set, LARGER)
         .filter(text -> text.startsWith("{") && text.contains("\"containers\""))
         .filter(_ -> annotation(set, REFUSED).isPresent() || isUpdating(set));
+  }
+
+  /** The memory with which an update is compared. */
+  private static PodMemory before(StatefulSet set) {
+    return PodMemory.of(larger(set).map(MemoryGuard::parse).orElse(set.getSpec().getTemplate()));
+  }
+
+  /** A single voter counts as updated even if its new pod never starts. */
+  private static Optional<Long> raisedFrom(StatefulSet set) {
+    return annotation(set, RAISED_FROM)
+        .filter(text -> text.matches("[0-9]{1,18}"))
+        .filter(
+            _ ->
+                isUpdating(set)
+                    || Objects.requireNonNullElse(set.getStatus().getReadyReplicas(), 0) == 0)
+        .map(Long::valueOf);
   }
 
   private static boolean isUpdating(StatefulSet set) {
