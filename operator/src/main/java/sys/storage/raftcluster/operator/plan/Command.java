@@ -17,12 +17,18 @@ import sys.storage.raftcluster.operator.reason.Reason;
  * <em>bound</em> request: the operator has appended which disks it means. Earlier releases bound
  * the user's annotation itself, and such a request needs no note.
  *
+ * <p>While a replacement from a manifest runs, the note also says so. If a person overwrites that
+ * request, the next sync restores it, and it must not delete a second disk.
+ *
  * @param request the user's annotation
  * @param declared whether the request comes from a manifest, whose next apply would restore it
  * @param note the operator's annotation
  */
 public record Command(
     Kind kind, Optional<String> request, boolean declared, Optional<String> note) {
+
+  /** The prefix of the entry that names the manifest's request while it runs. */
+  private static final String DECLARED = "declared=";
 
   /** The commands, each with the names of its two annotations. */
   public enum Kind {
@@ -66,9 +72,14 @@ public record Command(
 
   /** Records the start of work. If the work is not what the user requested, that request ends. */
   Action begin(String bound, Reason reason, String text) {
-    return answers(bound)
-        ? write(displaced(), Optional.of(bound), List.of(), reason, text)
-        : end(Optional.of(bound), reason, text);
+    if (!answers(bound)) {
+      return end(Optional.of(bound), reason, text);
+    }
+    // A recovery names its cluster, so it cannot run twice.
+    Optional<String> origin =
+        request.filter(_ -> declared && kind == Kind.REPLACE_MEMBER).map(DECLARED::concat);
+    List<String> kept = Stream.concat(origin.stream(), displaced().stream()).toList();
+    return write(kept, Optional.of(bound), List.of(), reason, text);
   }
 
   /** Records the end of the current work, so that its request does not run again. */
@@ -78,7 +89,10 @@ public record Command(
 
   /** Ends work that must wait, has changed nothing yet, and is no longer requested. */
   Action withdraw() {
-    return finish(
+    return write(
+        done(),
+        Optional.empty(),
+        List.of(),
         ProgressReason.ORDER_WITHDRAWN,
         "%s was removed while its request waited: if a sync removed it, put it into the manifest"
             .formatted(kind.request));
@@ -103,12 +117,17 @@ public record Command(
 
   private Action end(Optional<String> next, Reason reason, String text) {
     if (pending().isEmpty()) {
-      return write(done(), next, List.of(), reason, text);
+      return write(spent().toList(), next, List.of(), reason, text);
     }
     if (!mayReturn()) {
       return write(List.of(), next, List.of(kind.request), reason, text);
     }
-    List<String> done = Stream.concat(displaced().stream(), request.stream()).toList();
+    List<String> done =
+        (declared
+                ? Stream.concat(request.stream(), displaced().stream())
+                : Stream.concat(displaced().stream(), request.stream()))
+            .distinct()
+            .toList();
     return write(done, next, List.of(), reason, text);
   }
 
@@ -117,9 +136,19 @@ public record Command(
     return declared || !displaced().isEmpty();
   }
 
-  /** The manifest's completed request, if a person has overwritten it until the next sync. */
+  /**
+   * The earlier requests that a rollback may restore, or the one that the next sync restores after
+   * a person has overwritten it.
+   */
   private List<String> displaced() {
-    return declared ? List.of() : done().stream().limit(1).toList();
+    return (declared ? spent() : spent().limit(1)).toList();
+  }
+
+  /** The requests that have begun or are done, starting with that of the latest manifest. */
+  private Stream<String> spent() {
+    return Stream.concat(
+        entries().filter(it -> it.startsWith(DECLARED)).map(it -> it.substring(DECLARED.length())),
+        done().stream());
   }
 
   private Action write(
@@ -138,7 +167,7 @@ public record Command(
   }
 
   private List<String> done() {
-    return entries().filter(entry -> !isInProgress(entry)).toList();
+    return entries().filter(entry -> !isInProgress(entry) && !entry.startsWith(DECLARED)).toList();
   }
 
   /** Only a bound request has two slashes. One that the user wrote is noted when it is done. */

@@ -10,8 +10,10 @@ import java.util.stream.Stream;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.SafetyMode;
+import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
+import sys.storage.raftcluster.operator.observe.ObservedReplica;
 import sys.storage.raftcluster.operator.reason.ProgressReason;
 
 /**
@@ -40,9 +42,28 @@ final class MemberReplacement {
           .map(_ -> refused("replacing a member requires safetyMode: safe; remove the annotation"));
     }
     return command
-        .forget()
-        .or(() -> command.current().flatMap(text -> ordered(situation, text)))
+        .current()
+        .flatMap(text -> ordered(situation, text))
         .or(() -> lostClaim(situation).map(voter -> bind(situation, voter)));
+  }
+
+  /**
+   * Forgets completed requests only once the manifest without them is in effect. Until then, a
+   * rollback may restore them.
+   */
+  static Action forgetIfSettled(DesiredState desired, Observation seen, Action planned) {
+    Command command = desired.requests().replaceMember();
+    boolean settled =
+        planned instanceof Action.Settled
+            && command.current().isEmpty()
+            && !seen.workload().rollout().templatePending()
+            && seen.workload().givenUp().isEmpty()
+            && seen.readReplicas().size() == desired.readReplicas()
+            && Stream.concat(
+                    seen.pods().values().stream(),
+                    seen.readReplicas().stream().map(ObservedReplica::pod))
+                .allMatch(pod -> pod.ready() && !pod.outdated());
+    return settled ? command.forget().orElse(planned) : planned;
   }
 
   private static Command command(Situation situation) {

@@ -40,7 +40,8 @@ public final class Planner {
 
   /** What to do next if the cluster is not paused, or what a pause holds back. */
   public static Action unpaused(DesiredState desired, Observation seen, Instant now) {
-    return MemoryFit.reported(seen, firstRule(desired, seen, now));
+    Action planned = MemoryFit.reported(seen, firstRule(desired, seen, now));
+    return MemberReplacement.forgetIfSettled(desired, seen, planned);
   }
 
   private static Action firstRule(DesiredState desired, Observation seen, Instant now) {

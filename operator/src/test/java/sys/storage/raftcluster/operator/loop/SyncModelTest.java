@@ -3,6 +3,7 @@ package sys.storage.raftcluster.operator.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,67 @@ class SyncModelTest {
     run.untilSettled(LIMIT);
     assertThat(run.world.status().clusterId()).isNotEqualTo(former);
     assertThat(run.world.voters()).hasSize(3);
+  }
+
+  @Test
+  void aRequestInGitThatIsOverwrittenHalfwayDoesNotRunAgain() {
+    Run run = new Run(new World(Specs.replicas(3))).untilSettled(LIMIT);
+    List<String> first = run.world.disks();
+    sync(run, Optional.of("demo-1"));
+    for (int i = 0; i < LIMIT && run.world.disks().containsAll(first); i++) {
+      run.pass();
+    }
+    assertThat(run.world.annotation(Annotations.REPLACEMENT).orElseThrow()).contains("demo-1/");
+    run.world.annotate(Annotations.REPLACE_MEMBER, Optional.of("demo-2"));
+    List<String> disks = run.untilSettled(LIMIT).world.disks();
+
+    sync(run, Optional.of("demo-1"));
+
+    assertThat(run.untilSettled(LIMIT).world.disks()).isEqualTo(disks);
+  }
+
+  @Test
+  void theRollbackOfAFailedRevisionRepeatsNoReplacement() {
+    Run run = new Run(new World(Specs.replicas(3))).untilSettled(LIMIT);
+    sync(run, Optional.of("demo-1"));
+    List<String> disks = run.untilSettled(LIMIT).world.disks();
+
+    sync(run, Optional.empty());
+    run.world.specify(Specs.edited(Specs.replicas(3), Map.of("electionTimeoutMs", 700)));
+    run.world.crash(2);
+    for (int i = 0; i < 4; i++) {
+      run.pass();
+    }
+    sync(run, Optional.of("demo-1"));
+    run.world.specify(Specs.replicas(3));
+    run.world.recoverAll();
+    assertThat(run.untilSettled(LIMIT).world.disks()).isEqualTo(disks);
+
+    sync(run, Optional.empty());
+    passUntil(run, Annotations.REPLACEMENT, false);
+  }
+
+  @Test
+  void theRollbackOfAnotherRequestRepeatsNoReplacement() {
+    Run run = new Run(new World(Specs.replicas(3))).untilSettled(LIMIT);
+    sync(run, Optional.of("demo-1"));
+    String disk = run.untilSettled(LIMIT).world.disks().get(1);
+    sync(run, Optional.of("demo-2"));
+    run.pass();
+    assertThat(run.world.annotation(Annotations.REPLACEMENT).orElseThrow()).contains("demo-2/");
+
+    sync(run, Optional.of("demo-1"));
+
+    assertThat(run.untilSettled(LIMIT).world.disks()).contains(disk);
+  }
+
+  private static void sync(Run run, Optional<String> member) {
+    String entry =
+        member.map(it -> "\"%s\":\"%s\"".formatted(Annotations.REPLACE_MEMBER, it)).orElse("");
+    run.world.annotate(Annotations.REPLACE_MEMBER, member);
+    run.world.annotate(
+        "kubectl.kubernetes.io/last-applied-configuration",
+        Optional.of("{\"metadata\":{\"annotations\":{%s}}}".formatted(entry)));
   }
 
   private static void passUntil(Run run, String annotation, boolean present) {

@@ -61,12 +61,13 @@ class ReplacementTest {
 
   @Test
   void anOrderInAFileIsCarriedOutOnceAndLeftAlone() {
-    notes(new Scene().declares("demo-2", ""), Optional.of(DISK_2));
+    notes(new Scene().declares("demo-2", ""), Optional.of("declared=demo-2 " + DISK_2));
     deletesClaim(new Scene().declares("demo-2", DISK_2), 2);
     String former = "demo-2/" + new UUID(9, 9) + "/claim-uid-9";
     notes(new Scene().declares("demo-2", former), Optional.of("demo-2"));
     assertThat(new Scene().declares("demo-2", "demo-2").plan()).isEqualTo(new Action.Settled());
-    notes(new Scene().declares("demo-1", "demo-2"), Optional.of(DISK_1));
+    notes(
+        new Scene().declares("demo-1", "demo-2"), Optional.of("declared=demo-1 demo-2 " + DISK_1));
   }
 
   @Test
