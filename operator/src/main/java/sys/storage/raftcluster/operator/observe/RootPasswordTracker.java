@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.operator.workload.AuthSupport;
 import sys.storage.raftcluster.operator.workload.Names;
 
 /** Remembers each cluster's root password as last read, and the failed attempts to set it. */
@@ -58,11 +59,14 @@ public final class RootPasswordTracker {
         new ObservedAuth(
             found.password,
             pods.stream()
-                .filter(pod -> runs(pod, cluster.getSpec().image()))
+                .filter(
+                    pod -> runs(pod, cluster.getSpec().image()) && !AuthSupport.isRequiredBy(pod))
                 .map(pod -> pod.getMetadata().getName())
                 .collect(toUnmodifiableSet()),
             found.failedAt.plus(lasting ? LONG_PAUSE : SHORT_PAUSE).isAfter(now),
-            lasting ? Optional.of(found.why) : Optional.empty()));
+            lasting ? Optional.of(found.why) : Optional.empty(),
+            cluster.getSpec().image(),
+            AuthSupport.isLacking(cluster)));
   }
 
   private static boolean runs(Pod pod, String image) {

@@ -4,8 +4,11 @@ import java.util.Optional;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raftcluster.operator.observe.LookupResult;
+import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedAuth;
 import sys.storage.raftcluster.operator.observe.RootPassword;
+import sys.storage.raftcluster.operator.reason.AuthReason;
+import sys.storage.raftcluster.operator.workload.AuthSupport;
 
 /**
  * Puts {@code spec.auth} into effect. The members themselves refuse clients until then, so nothing
@@ -14,6 +17,37 @@ import sys.storage.raftcluster.operator.observe.RootPassword;
 public final class Authentication {
 
   private Authentication() {}
+
+  /** Records what running members show about the image, before a pod template is written. */
+  static Optional<Action> checkImage(Observation seen) {
+    return seen.workload().auth().flatMap(auth -> checkImage(seen, auth));
+  }
+
+  private static Optional<Action> checkImage(Observation seen, ObservedAuth auth) {
+    boolean tooOld = isTooOld(seen, auth);
+    // The record ends once only later members answer, or a downgrade would lose the flag.
+    boolean unknown =
+        !tooOld
+            && (seen.answering().findAny().isEmpty()
+                || seen.answering().anyMatch(node -> node.auth().isEmpty()));
+    if (unknown || tooOld == auth.recordedAsTooOld()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Action.Annotate(
+            AuthSupport.IMAGE_WITHOUT_AUTH,
+            Optional.of(auth.image()).filter(_ -> tooOld),
+            AuthReason.AUTH_SUPPORT_CHECKED,
+            tooOld
+                ? "the image %s cannot enforce spec.auth".formatted(auth.image())
+                : "the members can now enforce spec.auth"));
+  }
+
+  private static boolean isTooOld(Observation seen, ObservedAuth auth) {
+    return seen.answering()
+        .filter(node -> node.auth().isEmpty())
+        .anyMatch(node -> auth.podsOfImage().contains(node.member().name()));
+  }
 
   /** The next call; empty if none is needed or possible. */
   static Optional<Action> next(Situation situation) {
@@ -92,13 +126,7 @@ public final class Authentication {
         .seen()
         .workload()
         .auth()
-        .filter(
-            auth ->
-                situation
-                    .seen()
-                    .answering()
-                    .filter(node -> node.auth().isEmpty())
-                    .anyMatch(node -> auth.podsOfImage().contains(node.member().name())))
+        .filter(auth -> isTooOld(situation.seen(), auth))
         .map(
             _ ->
                 refused(

@@ -61,7 +61,7 @@ record PinnedPodTemplate(
         // An earlier operator may have seen this generation, and ignored its spec.auth.
         .filter(
             former ->
-                PodTemplates.requiresAuth(former.template()) == cluster.getSpec().auth().asked())
+                PodTemplates.requiresAuth(former.template()) == PodTemplates.requiresAuth(newest))
         // Discard a template that was restored from a backup of another namespace.
         .filter(
             former ->

@@ -122,7 +122,10 @@ final class PodTemplates {
         .withImage(spec.image())
         .withImagePullPolicy("IfNotPresent")
         // An earlier release exits on this flag. It would ignore a variable, and serve everybody.
-        .withArgs(spec.auth().asked() ? List.of(REQUIRE_AUTH) : List.of())
+        .withArgs(
+            spec.auth().asked() && !AuthSupport.isLacking(cluster)
+                ? List.of(REQUIRE_AUTH)
+                : List.of())
         .withPorts(ports(spec))
         .withEnv(environment(cluster, names))
         .withResources(spec.resources())

@@ -115,6 +115,10 @@ public final class UpdateStory {
         .toList();
   }
 
+  public List<String> arguments() {
+    return pods().stream().map(pod -> container(pod).path("args").toString()).toList();
+  }
+
   public List<String> images() {
     return pods().stream().map(pod -> Json.text(container(pod), "image")).toList();
   }

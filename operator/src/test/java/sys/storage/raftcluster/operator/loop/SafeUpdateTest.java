@@ -137,6 +137,60 @@ class SafeUpdateTest {
     assertThat(story.podUids()).filteredOn(pods::contains).hasSize(spared);
   }
 
+  @ParameterizedTest
+  @CsvSource({"1", "3"})
+  void aFailedRaiseOfAFullClusterCanBeRolledBack(int voters, @TempDir Path volumes)
+      throws Exception {
+    UpdateStory story = story(volumes, voters);
+    story.store(425);
+    story.apply(limit("2Gi"), "image: " + BROKEN);
+    story.until(() -> story.images().contains(BROKEN));
+    story.passes(3);
+    story.apply(limit("1Gi"), UpdateStory.GOOD_IMAGE);
+    story.passes(2);
+    assertThat(story.condition("UpToDate")).doesNotContain("MemoryTooSmall");
+    story.settle();
+    assertThat(story.limits()).containsOnly("1Gi");
+
+    story.apply(limit("2Gi"));
+    story.settle();
+    story.apply(limit("1Gi"));
+    story.passes(2);
+    assertThat(story.condition("UpToDate")).contains("MemoryTooSmall");
+  }
+
+  /** The model's members report no authentication, like those of an earlier release. */
+  @Test
+  void anImageThatIsTooOldForAuthGetsNoUnknownFlag(@TempDir Path volumes) throws Exception {
+    UpdateStory story = story(volumes, 3);
+    story.apply("auth: {rootPasswordSecret: {name: root}}", "readReplicas: 1");
+    story.passes(8);
+    story.evict("demo-1");
+    story.passes(8);
+    assertThat(story.arguments()).hasSize(4).noneMatch(it -> it.contains("--require-auth"));
+    assertThat(story.condition("Degraded")).startsWith("True");
+    assertThat(story.condition("UpToDate")).startsWith("False AuthRefused");
+
+    story.apply("image: local/raft-node:next");
+    story.until(() -> story.arguments().stream().anyMatch(it -> it.contains("--require-auth")));
+  }
+
+  @Test
+  void aMoveOfStorageWaitsWhileTheMemoryIsRefused(@TempDir Path volumes) throws Exception {
+    UpdateStory story = story(volumes, 3);
+    List<String> pods = story.podUids();
+    story.store(212);
+    story.apply(limit("384Mi"), "storageClassName: fast", "replaceVolumes: true");
+    story.until(() -> story.condition("Stalled").startsWith("True MemoryTooSmall"));
+    story.passes(10);
+    assertThat(story.podUids()).containsAll(pods);
+    assertThat(story.condition("Ready")).startsWith("True");
+
+    story.apply(limit("1Gi"));
+    story.settle();
+    assertThat(story.podUids()).doesNotContainAnyElementsOf(pods);
+  }
+
   private static String limit(String size) {
     return "resources: {limits: {memory: %s}}".formatted(size);
   }

@@ -29,6 +29,7 @@ class AuthenticationTest {
 
   private LookupResult<RootPassword> password = new LookupResult.Value<>(PASSWORD);
   private Set<String> podsOfImage = Set.of();
+  private boolean recordedAsTooOld;
   private Optional<String> failure = Optional.empty();
   private Optional<NodeStatus.Auth> followers = EARLIER_RELEASE;
 
@@ -45,7 +46,9 @@ class AuthenticationTest {
     ObservedWorkload it = seen.workload();
     var nodes = new TreeMap<>(seen.nodes());
     nodes.replaceAll((ordinal, node) -> with(node, ordinal == 0 ? leader : followers));
-    var auth = new ObservedAuth(password, podsOfImage, failure.isPresent(), failure);
+    var auth =
+        new ObservedAuth(
+            password, podsOfImage, failure.isPresent(), failure, "image", recordedAsTooOld);
     var workload =
         new ObservedWorkload(
             it.replicas(),
@@ -124,7 +127,20 @@ class AuthenticationTest {
   }
 
   @Test
+  void anImageCountsAsTooOldUntilItsTagNamesALaterRelease() {
+    podsOfImage = Set.of("demo-1");
+    assertThat(plan(new Scene(), EARLIER_RELEASE))
+        .isInstanceOfSatisfying(
+            Action.Annotate.class, it -> assertThat(it.value()).contains("image"));
+    recordedAsTooOld = true;
+    followers = OPEN;
+    assertThat(plan(new Scene(), OPEN))
+        .isInstanceOfSatisfying(Action.Annotate.class, it -> assertThat(it.value()).isEmpty());
+  }
+
+  @Test
   void noMemberRestartsWithAnImageThatIsTooOld() {
+    recordedAsTooOld = true;
     podsOfImage = Set.of("demo-1");
     assertHolds(plan(new Scene().outdated(1), EARLIER_RELEASE), HoldReason.AUTH_REFUSED);
   }

@@ -162,7 +162,9 @@ class WaitReportTest {
             new LookupResult.Value<>(new RootPassword("secret", "v2")),
             Set.of(),
             false,
-            Optional.empty());
+            Optional.empty(),
+            "image",
+            false);
     Observation seen =
         settled(
             Map.of("auth", Optional.of(auth)),
