@@ -52,7 +52,7 @@ class RootPasswordSecretTest {
       await("root logs in")
           .atMost(NEXT_READ)
           .until(() -> write(http, apis, FIRST).equals(List.of(200, 200)));
-      test.awaitReady(1);
+      test.awaitThat("the spec is in effect", () -> says(test, "UpToDate", "Settled"));
       assertThat(write(http, apis, SECOND)).containsExactly(401, 401);
 
       secrets.resource(secret(SECOND)).update();
