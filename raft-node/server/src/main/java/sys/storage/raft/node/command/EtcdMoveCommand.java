@@ -185,7 +185,7 @@ public final class EtcdMoveCommand implements Runnable {
       name = "switch",
       description = {
         "Stops etcd's writes, and lets the cluster take over without a gap.",
-        "When the command prints \"stop etcd now\", stop all members of etcd, and give its address to the cluster. The members accept writes once etcd no longer answers."
+        "When the command prints \"stop etcd now\", kill all members of etcd at once, and give its address to the cluster. The members accept writes once etcd no longer answers."
       },
       exitCodeList = {
         "0:the members accept writes",

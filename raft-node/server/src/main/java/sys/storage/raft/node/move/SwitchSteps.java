@@ -99,6 +99,7 @@ public final class SwitchSteps implements Steps.Step {
           ready
               ? "stop etcd now: it refuses writes, and the members have all its data, up to revision "
                   + leader.etcdRevision()
+                  + ". Send SIGKILL to all its members at once, because after SIGTERM etcd stalls or cancels watches"
               : "keep etcd running, or start it again: the switch must repeat its checks");
     }
   }

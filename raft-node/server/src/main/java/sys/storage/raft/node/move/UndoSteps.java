@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
 import sys.storage.raft.node.voters.Steps;
 import sys.storage.raft.node.voters.Steps.Failure;
@@ -40,7 +41,12 @@ public final class UndoSteps implements Steps.Step {
     }
     members.shareAccess(leader, false);
     if (!leader.isAt(EtcdSwitch.NONE)) {
-      throw copy.obstacle(leader);
+      // A report of progress may date from the switch, and still ask the user to stop etcd.
+      boolean reachesEtcd =
+          leader.standby().copying().filter(it -> it.state().equals(Copying.FOLLOWING)).isPresent();
+      throw reachesEtcd
+          ? new NotYet("the leader is removing its alarm from etcd")
+          : copy.obstacle(leader);
     }
     List<String> alarms = result(leader.api().etcdAlarms()).active();
     if (!alarms.isEmpty()) {

@@ -161,6 +161,14 @@ class MoveStepsTest {
   }
 
   @Test
+  void undoDoesNotRepeatWhatTheLeaderSaidAboutTheSwitch() throws Exception {
+    step = Optional.of(EtcdSwitch.UNDOING);
+
+    assertThat(completes(undo())).isFalse();
+    assertThat(lines).containsOnly("waiting: the leader is removing its alarm from etcd");
+  }
+
+  @Test
   void undoAfterTheTakeOverNamesTheWayBack() {
     takeOver();
 
