@@ -1,8 +1,6 @@
 package sys.storage.raft.node.etcdfile;
 
 import com.google.common.io.ByteStreams;
-import com.google.common.primitives.Bytes;
-import com.google.common.primitives.Longs;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -10,9 +8,7 @@ import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
-import sys.storage.raft.etcd.api.Lease;
 import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
 import sys.storage.raft.node.snapshot.ProgressListener;
 import sys.storage.raft.node.snapshot.SavedSnapshotReader;
@@ -71,7 +67,7 @@ public final class EtcdExport {
           database.versions.revision(),
           database.versions.firstChanged(),
           database.keys,
-          database.leases.size(),
+          database.leases.written(),
           database.accounts);
     } catch (EOFException | IllegalArgumentException malformed) {
       throw new IOException(
@@ -107,16 +103,14 @@ public final class EtcdExport {
   /** Collects the parts of a snapshot for etcd's buckets. */
   private static final class Database implements SnapshotBody.Visitor {
     private final KeyBucketWriter versions;
-
-    /** A snapshot orders the IDs as signed numbers, and bbolt as bytes. */
-    private final ExternalSort leases;
+    private final LeaseBucketWriter leases;
 
     private Accounts accounts = Accounts.NONE;
     private long keys;
 
     private Database(SnapshotBody.Head head, ScratchFile scratch) {
       versions = new KeyBucketWriter(scratch, head.firstChanged(), head.revision());
-      leases = new ExternalSort(scratch);
+      leases = new LeaseBucketWriter(scratch);
     }
 
     @Override
@@ -126,8 +120,7 @@ public final class EtcdExport {
 
     @Override
     public void lease(long id, long seconds) throws IOException {
-      Lease lease = Lease.newBuilder().setID(id).setTTL(seconds).build();
-      leases.add(Bytes.concat(Longs.toByteArray(id), lease.toByteArray()));
+      leases.grant(id, seconds);
     }
 
     @Override
@@ -138,18 +131,14 @@ public final class EtcdExport {
     @Override
     public void key(KeyValue keyValue) throws IOException {
       versions.add(keyValue);
+      leases.require(keyValue.lease());
       keys++;
     }
 
     private void writeTo(BoltWriter file, ProgressListener progress) throws IOException {
       EMPTY_BUCKETS.forEach(file::bucket);
       AuthBucketWriter.write(accounts, file);
-      BoltWriter.Tree bucket = file.bucket("lease");
-      leases.drain(
-          lease ->
-              bucket.put(
-                  Arrays.copyOf(lease, Long.BYTES),
-                  Arrays.copyOfRange(lease, Long.BYTES, lease.length)));
+      leases.writeTo(file);
       versions.writeTo(file, progress);
       file.finish();
     }
