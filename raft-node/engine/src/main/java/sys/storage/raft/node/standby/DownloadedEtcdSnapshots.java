@@ -22,6 +22,7 @@ public record DownloadedEtcdSnapshots(LocalClusterAccess cluster, StandbyFiles f
   private static final long RESERVED_BYTES = 128L << 20;
 
   @Override
+  @SuppressWarnings("ThreadPriorityCheck") // Virtual threads are not preempted.
   public PrimaryClient.Snapshot fetch(
       EtcdClient etcd, long etcdClusterId, Consumer<String> progress)
       throws IOException, InterruptedException {

@@ -7,11 +7,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.remedy.Remedy;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.lineage.EpochHistory;
 import sys.storage.raft.node.state.lineage.EtcdSource;
+import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.state.standby.DataTooLarge;
@@ -23,6 +26,8 @@ import sys.storage.raft.node.state.standby.EtcdBatch;
  * another leader has overtaken changes nothing. Not thread-safe.
  */
 final class EtcdCopier implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(EtcdCopier.class);
+
   private static final Duration WAIT_FOR_REVISIONS = Duration.ofMillis(200);
 
   /** All revisions of one etcd form one sequence, so the lag needs no epochs. */
@@ -122,12 +127,20 @@ final class EtcdCopier implements AutoCloseable {
     leases.addNamed(etcd, revisions, batch);
     for (EtcdClient.Revision next : revisions) {
       if (next.number() != watched + 1) {
+        log.warn(
+            "etcd's watch went from revision {} to {}, so a snapshot is needed",
+            watched,
+            next.number());
         throw new EtcdClient.Compacted("etcd's watch has omitted revision " + (watched + 1));
       }
       batch.revision(next.number(), next.events());
       watched = next.number();
     }
     propose(batch, version, EtcdRevisions.fromEtcd(watched));
+    Lineage lineage = state.lineage();
+    if (lineage.followsEtcd() && !lineage.copiesEtcd()) {
+      log.warn("the copy of etcd is loaded again, because one of etcd's events contradicts it");
+    }
     noteCopied();
   }
 

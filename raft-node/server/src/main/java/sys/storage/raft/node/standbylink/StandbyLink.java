@@ -137,8 +137,10 @@ public final class StandbyLink implements AutoCloseable {
    */
   public void reconsider() {
     primary.ifPresent(HttpPrimaryClient::abort);
+    // Calls to etcd are useful in either role, and an aborted download would start from the
+    // beginning.
     Optional<GrpcEtcdClient> open = etcd;
-    if (open.isPresent()) {
+    if (open.isPresent() && !access.get().equals(Optional.of(open.get().access()))) {
       open.get().abort();
     }
     wake.release();

@@ -19,6 +19,14 @@ final class EtcdMoveMutants {
   static List<Mutant> all() {
     return List.of(
         mutant(
+            "a copy of etcd executes commands of any version",
+            "A delayed list of leases changes the copy between its last check and its seal.",
+            killedBy("SwitchesLoseNothing", "OneStoreAcceptsWrites"),
+            server(
+                "state.execution.EntryExecutor",
+                new CallGives("afterEtcd", "version#2", 0L),
+                new CallGives("afterEtcd", "version#1", 0L))),
+        mutant(
             "a switch from etcd compares nothing",
             "A wrong copy becomes the only one.",
             killedBy("SwitchesLoseNothing"),
