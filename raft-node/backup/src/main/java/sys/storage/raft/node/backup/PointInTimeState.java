@@ -18,8 +18,11 @@ import sys.storage.raft.node.export.LogMark;
 import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
 import sys.storage.raft.node.snapshot.ProgressListener;
 import sys.storage.raft.node.snapshot.StandaloneSnapshotFiles;
+import sys.storage.raft.node.standby.StandbyFiles;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.standby.DivergedWrites;
+import sys.storage.raft.node.state.standby.StandbyStorage;
 
 /**
  * The state of a cluster at a point in the past. The state is built by replaying the archived log
@@ -29,7 +32,7 @@ public final class PointInTimeState implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(PointInTimeState.class);
 
-  private final KeyValueState state = new KeyValueState(HistoryLimits.DEFAULTS);
+  private final KeyValueState state;
   private final BackupStore store;
   private final PointInTimeOptions moment;
   private final Manifest backup;
@@ -38,7 +41,22 @@ public final class PointInTimeState implements AutoCloseable {
   /** The time of the last replayed entry; empty while the state is still that of the backup. */
   private Optional<Instant> replayed = Optional.empty();
 
-  private PointInTimeState(BackupStore store, PointInTimeOptions moment, Manifest backup) {
+  /** A standby's log contains whole snapshots of its primary, which do not fit on the heap. */
+  private record Spools(Path directory) implements StandbyStorage {
+    @Override
+    public Spool newSpool() throws IOException {
+      return new StandbyFiles(directory).newSpool();
+    }
+
+    @Override
+    public void keep(DivergedWrites writes) {
+      // The members have saved these writes when they executed the entry.
+    }
+  }
+
+  private PointInTimeState(
+      BackupStore store, PointInTimeOptions moment, Manifest backup, Path directory) {
+    this.state = new KeyValueState(HistoryLimits.DEFAULTS, new Spools(directory));
     this.store = store;
     this.moment = moment;
     this.backup = backup;
@@ -98,7 +116,7 @@ public final class PointInTimeState implements AutoCloseable {
       BackupStore store, PointInTimeOptions moment, List<Manifest> backups, Path directory)
       throws IOException, InterruptedException {
     for (int i = backups.size() - 1; ; i--) {
-      var past = new PointInTimeState(store, moment, backups.get(i));
+      var past = new PointInTimeState(store, moment, backups.get(i), directory);
       try {
         past.restore(directory);
         return past;
