@@ -85,7 +85,12 @@ final class CapacityCheck {
       Optional.ofNullable(allowances.get(Resource.VOLUME)).ifPresent(it -> it.refused.set(true));
       return Optional.of(new NodeBusyException(Why.FULL, limit.refusal.get()));
     }
-    for (Allowance allowance : allowances.values()) {
+    for (Map.Entry<Resource, Allowance> measured : allowances.entrySet()) {
+      // A full standby must be able to replace its data with a smaller snapshot.
+      if (measured.getKey() == Resource.MEMORY && StandbyCodec.isSpooled(command)) {
+        continue;
+      }
+      Allowance allowance = measured.getValue();
       if (allowance.bytes.addAndGet(-command.length) < 0 && writesValues(command)) {
         allowance.refused.set(true);
         return Optional.of(new NodeBusyException(allowance.why, allowance.refusal.get()));

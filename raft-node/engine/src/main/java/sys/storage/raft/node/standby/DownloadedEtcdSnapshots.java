@@ -35,7 +35,7 @@ public record DownloadedEtcdSnapshots(LocalClusterAccess cluster, StandbyFiles f
               etcdClusterId,
               state.featureLevel(),
               state.historyLimits(),
-              cluster.memoryLimitBytes());
+              new CopyMemory(cluster).dataLimit());
       EtcdConversion converted =
           EtcdConversion.open(
               file,

@@ -9,7 +9,6 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sys.storage.raft.node.remedy.Remedy;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.lineage.EpochHistory;
@@ -30,6 +29,9 @@ final class EtcdCopier implements AutoCloseable {
 
   private static final Duration WAIT_FOR_REVISIONS = Duration.ofMillis(200);
 
+  /** The memory may be full only because a member's own snapshot holds on to the history. */
+  private static final Duration WAIT_FOR_MEMORY = Duration.ofMinutes(1);
+
   /** All revisions of one etcd form one sequence, so the lag needs no epochs. */
   private static final UUID EPOCH = EpochHistory.NONE.id();
 
@@ -38,6 +40,8 @@ final class EtcdCopier implements AutoCloseable {
   private final EtcdLoader loader;
   private final ReplicationLag lag;
   private final EtcdLeaseMirror leases;
+  private final CopyMemory memory;
+  private OptionalLong fullSinceNanos = OptionalLong.empty();
   private Optional<EtcdClient.Watch> watch = Optional.empty();
 
   /** The last revision that the watch has delivered, or the one before its start. */
@@ -49,6 +53,7 @@ final class EtcdCopier implements AutoCloseable {
     this.loader = loader;
     this.lag = lag;
     this.leases = new EtcdLeaseMirror(state);
+    this.memory = new CopyMemory(cluster);
   }
 
   /** The cluster's revision, in etcd's numbering. */
@@ -122,7 +127,7 @@ final class EtcdCopier implements AutoCloseable {
       watched = revision();
       watch = Optional.of(etcd.watch(watched + 1));
     }
-    List<EtcdClient.Revision> revisions = watch.orElseThrow().next(WAIT_FOR_REVISIONS);
+    List<EtcdClient.Revision> revisions = fitting(watch.orElseThrow().next(WAIT_FOR_REVISIONS));
     var batch = new EtcdBatch();
     leases.addNamed(etcd, revisions, batch);
     for (EtcdClient.Revision next : revisions) {
@@ -144,12 +149,38 @@ final class EtcdCopier implements AutoCloseable {
     noteCopied();
   }
 
-  private void requireRoom() throws DataTooLarge {
-    if (state.memoryBytes() > cluster.memoryLimitBytes()) {
-      throw new DataTooLarge(
-          "etcd's data has outgrown the %d MiB that a member of this cluster has room for. %s"
-              .formatted(cluster.memoryLimitBytes() >> 20, Remedy.MORE_MEMORY.text()));
+  /** The watch would repeat the growth, so only a snapshot shows whether etcd has shrunk since. */
+  private void requireRoom() throws IOException {
+    long sinceNanos = fullSinceNanos.orElseGet(cluster::nanos);
+    fullSinceNanos = OptionalLong.empty();
+    if (!memory.isFull()) {
+      return;
     }
+    String refusal = memory.refusal(state.memoryBytes());
+    if (cluster.nanos() - sinceNanos >= WAIT_FOR_MEMORY.toNanos()) {
+      throw new DataTooLarge(refusal);
+    }
+    fullSinceNanos = OptionalLong.of(sinceNanos);
+    throw new CopyRefused(refusal);
+  }
+
+  /** Returns the first revisions that fit into the memory. The next watch repeats the others. */
+  private List<EtcdClient.Revision> fitting(List<EtcdClient.Revision> revisions)
+      throws EtcdClient.TooLarge {
+    long room = memory.roomForBatch();
+    for (int count = 0; count < revisions.size(); count++) {
+      room -= memory.growth(revisions.get(count));
+      if (room < 0 && count == 0) {
+        throw new EtcdClient.TooLarge(
+            "the history of etcd's revision %d does not fit into the memory"
+                .formatted(revisions.getFirst().number()));
+      }
+      if (room < 0) {
+        close();
+        return revisions.subList(0, count);
+      }
+    }
+    return revisions;
   }
 
   /** See {@link EtcdLeaseMirror#addChanges}. Returns whether the leases were already the same. */

@@ -70,8 +70,13 @@ final class EtcdLoader implements AutoCloseable {
       return LOOK;
     }
     try {
-      load =
-          Optional.of(new PrimarySnapshotLoader(cluster, snapshots.fetch(etcd, clusterId, shown)));
+      PrimaryClient.Snapshot snapshot = snapshots.fetch(etcd, clusterId, shown);
+      load = Optional.of(new PrimarySnapshotLoader(cluster, snapshot));
+      var memory = new CopyMemory(cluster);
+      if (snapshot.memoryBytes() > memory.dataLimit()) {
+        close();
+        throw new DataTooLarge(memory.refusal(snapshot.memoryBytes()));
+      }
     } catch (IOException e) {
       failure = Optional.of(e);
       long pause =

@@ -219,7 +219,9 @@ public final class EtcdReplicator implements Replicator {
 
   private Duration beginLoad(EtcdClient etcd, EtcdClient.Head head)
       throws IOException, InterruptedException {
-    if (!FeatureLevel.ETCD_PRIMARY.isActiveAt(state.featureLevel())) {
+    // A standby does not raise its level by itself, but the snapshot does.
+    if (!FeatureLevel.ETCD_PRIMARY.isActiveAt(state.featureLevel())
+        && !cluster.supports(FeatureLevel.ETCD_PRIMARY.number())) {
       throw new CopyRefused(
           "following etcd needs feature level %d, but the cluster is at level %d: upgrade all its members"
               .formatted(FeatureLevel.ETCD_PRIMARY.number(), state.featureLevel()));

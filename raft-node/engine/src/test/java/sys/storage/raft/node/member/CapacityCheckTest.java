@@ -3,6 +3,7 @@ package sys.storage.raft.node.member;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.node.member.CapacityCheck.Resource;
 import sys.storage.raft.node.member.RetryableRefusal.Why;
@@ -11,6 +12,8 @@ import sys.storage.raft.node.state.command.CommandCodec;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.lineage.StandbyCodec;
+import sys.storage.raft.node.state.lineage.StandbyCommand.LoadPart;
 
 class CapacityCheckTest {
 
@@ -45,6 +48,16 @@ class CapacityCheckTest {
 
     assertThat(capacity.refusal(PUT)).isPresent();
     assertThat(capacity.refusal(DELETE)).isEmpty();
+  }
+
+  @Test
+  void aPartOfThePrimarysSnapshotNeedsOnlyTheVolume() {
+    byte[] part = StandbyCodec.encode(new LoadPart(new UUID(0, 1), 0, new byte[1_000]));
+    capacity.measured(Resource.MEMORY, 0, Why.FULL, () -> "full");
+    assertThat(capacity.refusal(part)).isEmpty();
+
+    capacity.measured(Resource.VOLUME, 0, Why.FULL, () -> "full");
+    assertThat(capacity.refusal(part)).isPresent();
   }
 
   @Test

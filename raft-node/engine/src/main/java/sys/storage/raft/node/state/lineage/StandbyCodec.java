@@ -81,6 +81,11 @@ public final class StandbyCodec {
     return command[1] == COPY || command[1] == LOAD_PART || command[1] == COPY_ETCD;
   }
 
+  /** Whether a command's data waits on the volume, and takes no memory until a later command. */
+  public static boolean isSpooled(byte[] command) {
+    return isOne(command) && command[1] == LOAD_PART;
+  }
+
   /** The reply to a client's command that reached the log after the cluster became read-only. */
   public static byte[] readOnlyReply() {
     return new byte[] {READ_ONLY};
