@@ -19,6 +19,7 @@ import sys.storage.raft.node.standby.EtcdClient;
 /** One member's calls to the {@link ModelEtcd}. They may fail, and take effect late or twice. */
 class EtcdCalls implements EtcdClient {
   private static final String ENDPOINT = "http://service.example:2379";
+  private static final long LEASE_WITHOUT_KEYS = 99;
   private static final String MEMBER = "http://member.example:2379";
 
   private final World world;
@@ -160,6 +161,10 @@ class EtcdCalls implements EtcdClient {
 
   @Override
   public void raiseAlarm(long memberId) throws IOException {
+    if (etcd.acceptsWrites()) {
+      // At the last moment, a client grants a lease, or grants its ID again with another TTL.
+      etcd.leases.put(LEASE_WITHOUT_KEYS, world.draws().between(5, 100));
+    }
     change(() -> etcd.alarms.add(memberId));
   }
 

@@ -31,6 +31,7 @@ final class EtcdCopy implements AutoCloseable {
   private final ModelEtcd etcd;
   private final Machine reference;
   private final boolean getsDamaged;
+  private final List<StandbyCommand> batches = new ArrayList<>();
 
   EtcdCopy(World world, ModelEtcd etcd) {
     this.world = world;
@@ -72,6 +73,12 @@ final class EtcdCopy implements AutoCloseable {
   }
 
   void execute(StandbyCommand command) {
+    if (command instanceof StandbyCommand.CopyEtcd batch) {
+      batches.add(batch);
+    } else if (command instanceof StandbyCommand.SealEtcd && !batches.isEmpty()) {
+      // A delayed duplicate does the most harm between the last check and the seal.
+      execute(world.draws().pick(batches));
+    }
     boolean wasPrimary = isPrimary();
     append(Entry.Kind.COMMAND, StandbyCodec.encode(command));
     if (!wasPrimary && isPrimary()) {
