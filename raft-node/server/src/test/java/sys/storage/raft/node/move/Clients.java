@@ -51,8 +51,7 @@ final class Clients implements Closeable {
     observers = new Loops(site.journal);
   }
 
-  void start(Servers store) throws IOException {
-    endpoints.leadTo(store);
+  void start() {
     put("first");
     if (site.plan.secure()) {
       accounts.enable();

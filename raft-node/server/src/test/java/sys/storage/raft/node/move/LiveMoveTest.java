@@ -17,6 +17,6 @@ class LiveMoveTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void clientsSeeOneStore(long seed) throws IOException, InterruptedException {
-    System.out.printf("move: seed %d passed: %s%n", seed, Move.run(Plan.of(seed)));
+    System.out.printf("move: seed %d passed: %s%n", seed, Move.run(new Site(Plan.of(seed))));
   }
 }

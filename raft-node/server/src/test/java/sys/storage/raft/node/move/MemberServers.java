@@ -1,5 +1,6 @@
 package sys.storage.raft.node.move;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
 
 import ch.qos.logback.classic.Logger;
@@ -10,6 +11,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,6 +90,18 @@ final class MemberServers extends Servers {
 
   StandbyStatus standby() {
     return leader().standby().orElse(StandbyStatus.ORDINARY);
+  }
+
+  /** Members replace a wrong copy by themselves, which would hide its cause from the clients. */
+  void requireNoRepair() throws IOException {
+    try (var logs = Files.newDirectoryStream(site.directory, "member*.log")) {
+      for (Path log : logs) {
+        assertThat(Files.readAllLines(log))
+            .filteredOn(line -> line.contains("the copy of etcd is loaded again"))
+            .as("the repairs in %s", log)
+            .isEmpty();
+      }
+    }
   }
 
   @Override

@@ -45,14 +45,13 @@ final class Move {
   }
 
   /** Returns a summary. A failed run keeps its directory. */
-  static String run(Plan plan) throws IOException, InterruptedException {
-    var site = new Site(plan);
-    site.journal.note(plan.toString());
+  static String run(Site site) throws IOException, InterruptedException {
+    site.journal.note(site.plan.toString());
     String summary;
     try (var closer = Closer.create()) {
       summary = new Move(site, closer).thereAndBack();
     }
-    MoreFiles.deleteRecursively(site.directory, RecursiveDeleteOption.ALLOW_INSECURE);
+    site.delete();
     return summary;
   }
 
@@ -63,6 +62,7 @@ final class Move {
         switchAndUndo();
       }
       switchOver();
+      members.requireNoRepair();
       moveBack();
       site.journal.requireNoFailure();
       return clients.summary();
@@ -73,12 +73,17 @@ final class Move {
 
   private void follow() throws IOException, InterruptedException {
     etcd.startAll();
-    clients.start(etcd);
+    clients.endpoints.leadTo(etcd);
+    clients.endpoints.awaitEach();
     members.startAll();
     members.command("voters", "--create").complete();
-    clients.awaitWrites(10);
+    clients.start();
+    clients.awaitWrites(30);
     try (var command = members.command(etcd.clientFlags(), "etcd", "follow")) {
-      faults.perhapsStrike();
+      // A member that does not follow yet would take the port of a restarting etcd.
+      if (!site.plan.samePort()) {
+        faults.perhapsStrike();
+      }
       command.awaitSuccess();
     }
     clients.put(MARKER);

@@ -2,6 +2,8 @@ package sys.storage.raft.node.move;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
@@ -127,6 +129,10 @@ final class Site {
       process.destroyForcibly();
     }
     assertThat(process.exitValue()).as("%s:%n%s", command, Files.readString(log(name))).isZero();
+  }
+
+  void delete() throws IOException {
+    MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
   }
 
   Path log(String name) {
