@@ -2,10 +2,10 @@ package sys.storage.raft.node.move;
 
 import static sys.storage.raft.node.testing.EtcdClient.bytes;
 
+import com.google.common.collect.Iterables;
 import com.google.protobuf.MessageLite;
 import io.grpc.Channel;
 import java.io.Closeable;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -166,12 +166,29 @@ final class Clients implements Closeable {
     return switch (requests.next()) {
       case PutRequest put -> keys.put(put);
       case DeleteRangeRequest deletion -> keys.deleteRange(deletion);
-      case TxnRequest txn -> keys.txn(txn);
+      case TxnRequest txn -> keys.txn(readingNewest(txn));
       case LeaseGrantRequest grant -> lessor.leaseGrant(grant);
       case LeaseRevokeRequest revocation -> lessor.leaseRevoke(revocation);
       case CompactionRequest _ -> compact(channel, Math.max(1, events.revision() - KEPT_REVISIONS));
       default -> sendRandomRequest(channel); // Nothing would check the answer to a read.
     };
+  }
+
+  /**
+   * If a transaction reads a revision that etcd 3.6 does not have, only the member that was called
+   * refuses it, and etcd's members diverge: https://github.com/etcd-io/etcd/issues/18667.
+   */
+  private static TxnRequest readingNewest(TxnRequest original) {
+    TxnRequest.Builder txn = original.toBuilder();
+    for (var operation :
+        Iterables.concat(txn.getSuccessBuilderList(), txn.getFailureBuilderList())) {
+      if (operation.hasRequestRange()) {
+        operation.getRequestRangeBuilder().clearRevision();
+      } else if (operation.hasRequestTxn()) {
+        operation.setRequestTxn(readingNewest(operation.getRequestTxn()));
+      }
+    }
+    return txn.build();
   }
 
   private CompactionResponse compact(Channel channel, long revision) {
