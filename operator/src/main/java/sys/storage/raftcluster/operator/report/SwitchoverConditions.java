@@ -83,7 +83,7 @@ final class SwitchoverConditions {
                 + " revision %d; %s; %s")
             .formatted(
                 epoch,
-                promotion.revision(),
+                promotion.etcdRevision().orElse(promotion.revision()),
                 promotion.lossless()
                     ? "no write was lost"
                     : "any later writes of the former primary are missing",

@@ -266,4 +266,10 @@ class StandbyReportTest {
             "Warning Diverged",
             "Normal Promoted");
   }
+
+  @Test
+  void aSwitchFromEtcdQuotesEtcdsRevision() {
+    assertThat(condition("Promoted", new StandbyScene().switchedFromEtcd().withoutReplicaOf()))
+        .contains("revision 51");
+  }
 }

@@ -198,4 +198,10 @@ final class StandbyScene {
                 new StandbyStatus(
                     role, roleVersion, roleVersion / 2, version, copying, promotion, diverged)));
   }
+
+  StandbyScene switchedFromEtcd() {
+    StandbyScene scene = promoted(true, true);
+    promotion = Optional.of(new StandbyStatus.Promotion(50, true, true, Optional.of(51L)));
+    return scene;
+  }
 }

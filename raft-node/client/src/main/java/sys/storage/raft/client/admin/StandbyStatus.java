@@ -115,9 +115,17 @@ public record StandbyStatus(
    * @param lossless whether the former primary handed over, and had no later write
    * @param formerFenced whether the former primary has confirmed that it accepts no more writes.
    *     Until then, members need their {@link PrimaryAccess}
+   * @param etcdRevision etcd's number for {@code revision}; present after a switch from etcd
    */
+  @JsonInclude(JsonInclude.Include.NON_ABSENT)
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Promotion(long revision, boolean lossless, boolean formerFenced) {}
+  public record Promotion(
+      long revision, boolean lossless, boolean formerFenced, Optional<Long> etcdRevision) {
+    /** Creates a result without etcd's number for the revision. */
+    public Promotion(long revision, boolean lossless, boolean formerFenced) {
+      this(revision, lossless, formerFenced, Optional.empty());
+    }
+  }
 
   /**
    * Writes that the primary does not have. {@code GET /admin/diverged} returns them.

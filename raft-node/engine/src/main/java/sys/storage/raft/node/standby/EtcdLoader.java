@@ -26,6 +26,9 @@ final class EtcdLoader implements AutoCloseable {
   private Optional<IOException> failure = Optional.empty();
   private long nextNanos;
 
+  /** Doubles with each failure, until a load is complete. */
+  private long backOffNanos = SHORTEST_PAUSE.toNanos();
+
   EtcdLoader(LocalClusterAccess cluster, EtcdSnapshots snapshots, Consumer<String> progress) {
     this.cluster = cluster;
     this.snapshots = snapshots;
@@ -78,11 +81,8 @@ final class EtcdLoader implements AutoCloseable {
         throw new DataTooLarge(memory.refusal(snapshot.memoryBytes()));
       }
     } catch (IOException e) {
-      failure = Optional.of(e);
-      long pause =
-          (cluster.nanos() - begunNanos) * (e instanceof DataTooLarge ? PAUSE_PER_DOWNLOAD : 1);
-      nextNanos =
-          cluster.nanos() + Math.clamp(pause, SHORTEST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos());
+      backOff(
+          e, (cluster.nanos() - begunNanos) * (e instanceof DataTooLarge ? PAUSE_PER_DOWNLOAD : 1));
       throw e;
     }
     failure = Optional.empty();
@@ -97,15 +97,25 @@ final class EtcdLoader implements AutoCloseable {
     try {
       goesOn = loading.advance();
       progress.accept(loading.progress());
+    } catch (IOException e) {
+      backOff(e, 0);
+      throw e;
     } finally {
       if (!goesOn) {
         close();
-        nextNanos = cluster.nanos() + SHORTEST_PAUSE.toNanos();
       }
     }
+    nextNanos = cluster.nanos() + SHORTEST_PAUSE.toNanos();
     if (!goesOn && !cluster.state().lineage().etcd().equals(before)) {
       request = Optional.empty();
+      backOffNanos = SHORTEST_PAUSE.toNanos();
     }
+  }
+
+  private void backOff(IOException cause, long wantedNanos) {
+    failure = Optional.of(cause);
+    nextNanos = cluster.nanos() + Math.clamp(wantedNanos, backOffNanos, LONGEST_PAUSE.toNanos());
+    backOffNanos = Math.min(2 * backOffNanos, LONGEST_PAUSE.toNanos());
   }
 
   @Override

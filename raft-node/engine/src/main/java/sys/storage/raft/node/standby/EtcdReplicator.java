@@ -267,6 +267,12 @@ public final class EtcdReplicator implements Replicator {
 
   /** Takes over with what has been copied. If etcd can be reached, its writes are stopped first. */
   private void overrule(EtcdClient etcd) throws InterruptedException {
+    Optional<String> objection = Fencing.objectionToReplacingEtcd(state);
+    if (objection.isPresent()) {
+      report =
+          new Report(Copying.REFUSED, objection.get() + ". The copy fails: " + report.message());
+      return;
+    }
     try {
       if (copier.isSource(etcd.head())) {
         alarms.raise(etcd, roleVersion);

@@ -100,4 +100,12 @@ public final class Fencing {
     return !lineage.standing().acceptsWrites()
         || !lineage.epochs().origin().equals(request.origin());
   }
+
+  /** Keeps etcd's clients from getting an empty store, even in a forced switch. */
+  public static Optional<String> objectionToReplacingEtcd(ReadableState state) {
+    return state.revision() == 0 && state.lineage().etcd().isEmpty()
+        ? Optional.of(
+            "the cluster has no copy of etcd yet, so it would take over empty: keep etcd running until raft-node etcd status shows a copy. If etcd is lost, restore its snapshot into a new cluster")
+        : Optional.empty();
+  }
 }

@@ -47,6 +47,8 @@ class EtcdLimitsTest {
   private int keys = KEYS;
   private long memoryLimit = 48 << 20;
   private int supportedLevel = FeatureLevel.HIGHEST;
+  private boolean diskFull;
+  private boolean forced;
   private int downloads;
   private long nanos;
 
@@ -110,6 +112,32 @@ class EtcdLimitsTest {
     assertFollowsAfterDownloads(1);
   }
 
+  @Test
+  void aLoadThatKeepsFailingIsRepeatedLessAndLessOften() throws InterruptedException {
+    keys = 1;
+    diskFull = true;
+    follow(FeatureLevel.HIGHEST);
+    work(100);
+    assertThat(downloads).isEqualTo(7);
+    assertThat(leader.status().message()).contains("the disk is full");
+
+    diskFull = false;
+    work(60);
+    assertFollowsAfterDownloads(8);
+  }
+
+  @Test
+  void aForcedSwitchWithoutACopyIsRefused() throws InterruptedException {
+    forced = true;
+    supportedLevel = FeatureLevel.ETCD_PRIMARY.number() - 1;
+    follow(supportedLevel);
+    log.apply(new StandbyCommand.Promote(1));
+    work(20);
+
+    assertThat(log.state.lineage().standing().acceptsWrites()).isFalse();
+    assertRefused("would take over empty");
+  }
+
   private void assertRefused(String reason) {
     assertThat(leader.status().message()).contains(reason);
     assertThat(leader.status().state()).isEqualTo(Copying.REFUSED);
@@ -130,7 +158,7 @@ class EtcdLimitsTest {
   private void work(int seconds) throws InterruptedException {
     Optional<EtcdClient> etcd = Optional.of(etcd());
     for (long end = nanos + Duration.ofSeconds(seconds).toNanos(); nanos < end; ) {
-      nanos += leader.step(etcd, false).plusMillis(10).toNanos();
+      nanos += leader.step(etcd, forced).plusMillis(10).toNanos();
     }
   }
 
@@ -201,7 +229,10 @@ class EtcdLimitsTest {
 
   private final class Members implements LocalClusterAccess {
     @Override
-    public void execute(StandbyCommand command) {
+    public void execute(StandbyCommand command) throws IOException {
+      if (diskFull && command instanceof StandbyCommand.LoadEnd) {
+        throw new IOException("the disk is full");
+      }
       log.apply(command);
     }
 

@@ -75,6 +75,10 @@ public final class ClusterRoleRoutes {
     if (lineage().role() == ClusterRole.FENCED) {
       throw notYet("a standby has taken over from this cluster: call /admin/follow first");
     }
+    Optional<String> objection = link.objectionToPromotion();
+    if (lineage().role() == ClusterRole.STANDBY && objection.isPresent()) {
+      throw notYet(objection.get());
+    }
     change(
         ctx,
         new StandbyCommand.Promote(request.expectedRoleVersion()),

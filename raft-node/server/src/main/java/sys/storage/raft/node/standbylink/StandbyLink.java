@@ -26,6 +26,7 @@ import sys.storage.raft.node.standby.StandbyAdmission;
 import sys.storage.raft.node.standby.StandbyFiles;
 import sys.storage.raft.node.standby.StandbyReplicator;
 import sys.storage.raft.node.standby.StoredPrimaryAccess;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.tls.StandbyClientTls;
 
@@ -90,8 +91,19 @@ public final class StandbyLink implements AutoCloseable {
         lineage.epochs().number(),
         access.get().map(PrimaryAccess::version),
         copier.filter(_ -> lineage.role().copies()).map(Replicator::status),
-        lineage.promotion().filter(_ -> lineage.standing().acceptsWrites()),
+        lineage
+            .promotion()
+            .filter(_ -> lineage.standing().acceptsWrites())
+            .map(it -> lineage.etcd().isPresent() ? withEtcdRevision(it) : it),
         lineage.diverged());
+  }
+
+  private static StandbyStatus.Promotion withEtcdRevision(StandbyStatus.Promotion done) {
+    return new StandbyStatus.Promotion(
+        done.revision(),
+        done.lossless(),
+        done.formerFenced(),
+        Optional.of(EtcdRevisions.toEtcd(done.revision())));
   }
 
   /**
@@ -129,6 +141,24 @@ public final class StandbyLink implements AutoCloseable {
     try (var other = new HttpPrimaryClient(wanted.get(), Optional.empty())) {
       return Fencing.objectionToFollowing(cluster.state().lineage(), other);
     }
+  }
+
+  /**
+   * Explains why this standby's promotion must not begin. Before the first copy, only the access
+   * shows that the primary is an etcd, so a later leader without it would take over empty.
+   */
+  public Optional<String> objectionToPromotion() {
+    Optional<String> noCopy = Fencing.objectionToReplacingEtcd(cluster.state());
+    Optional<PrimaryAccess> known = access.get();
+    if (known.isPresent()) {
+      return noCopy.filter(_ -> known.get().leadsToEtcd());
+    }
+    boolean neverGiven = access.promotionMode() == PromotionMode.PLANNED;
+    return noCopy
+        .filter(_ -> neverGiven && cluster.state().lineage().epochs().isEmpty())
+        .map(
+            _ ->
+                "the cluster has copied nothing, and its leader has no access to the primary: set spec.replicaOf again, run raft-node etcd follow, or call /admin/primary-access");
   }
 
   /**

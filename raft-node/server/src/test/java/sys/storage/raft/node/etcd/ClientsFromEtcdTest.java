@@ -112,6 +112,20 @@ class ClientsFromEtcdTest {
   }
 
   @Test
+  void noSwitchBeginsBeforeTheFirstCopy() {
+    follow();
+    assertThat(node.admin().promote(new AdminRequest.Promote(cluster.id(), 1, 1)).toString())
+        .contains("would take over empty");
+  }
+
+  @Test
+  void aLeaderWithoutAccessDoesNotPromoteAnEmptyStandby() {
+    execute(new StandbyCommand.Follow(0));
+    assertThat(node.admin().promote(new AdminRequest.Promote(cluster.id(), 1, 1)).toString())
+        .contains("has copied nothing");
+  }
+
+  @Test
   void aStandbyDoesNotMistakeItselfForEtcd() throws Exception {
     follow();
     try (var link = new GrpcEtcdClient(access)) {
