@@ -117,6 +117,7 @@ final class Move {
       }
     }
     try (var command = members.command("etcd", "switch")) {
+      awaitPromoting();
       faults.strike();
       command.awaitOutput(STOP_ETCD);
       faults.perhapsStrike();
