@@ -143,22 +143,12 @@ public final class StandbyLink implements AutoCloseable {
     }
   }
 
-  /**
-   * Explains why this standby's promotion must not begin. Before the first copy, only the access
-   * shows that the primary is an etcd, so a later leader without it would take over empty.
-   */
+  /** Explains why a switch from etcd must not begin. */
   public Optional<String> objectionToPromotion() {
-    Optional<String> noCopy = Fencing.objectionToReplacingEtcd(cluster.state());
-    Optional<PrimaryAccess> known = access.get();
-    if (known.isPresent()) {
-      return noCopy.filter(_ -> known.get().leadsToEtcd());
-    }
-    boolean neverGiven = access.promotionMode() == PromotionMode.PLANNED;
-    return noCopy
-        .filter(_ -> neverGiven && cluster.state().lineage().epochs().isEmpty())
-        .map(
-            _ ->
-                "the cluster has copied nothing, and its leader has no access to the primary: set spec.replicaOf again, run raft-node etcd follow, or call /admin/primary-access");
+    return access
+        .get()
+        .filter(PrimaryAccess::leadsToEtcd)
+        .flatMap(_ -> Fencing.objectionToReplacingEtcd(cluster.state()));
   }
 
   /**

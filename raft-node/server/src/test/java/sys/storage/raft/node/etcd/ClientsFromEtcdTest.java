@@ -119,13 +119,6 @@ class ClientsFromEtcdTest {
   }
 
   @Test
-  void aLeaderWithoutAccessDoesNotPromoteAnEmptyStandby() {
-    execute(new StandbyCommand.Follow(0));
-    assertThat(node.admin().promote(new AdminRequest.Promote(cluster.id(), 1, 1)).toString())
-        .contains("has copied nothing");
-  }
-
-  @Test
   void aStandbyDoesNotMistakeItselfForEtcd() throws Exception {
     follow();
     try (var link = new GrpcEtcdClient(access)) {
