@@ -58,7 +58,8 @@ public final class EtcdSwitchReport {
       return new Verdict(
           false,
           StandbyReason.AWAITING_ETCD_SHUTDOWN,
-          "stop etcd now, and give its Service to the members: " + copying.message());
+          "stop etcd now, and give its Service to the members. The leader reports: "
+              + copying.message());
     }
     String writes =
         etcd.writesStopped() ? "has stopped etcd's writes" : "has not stopped etcd's writes yet";

@@ -103,9 +103,9 @@ class HibernationMatrixTest {
     world.specify(Specs.replicas(0));
     untilAsleep(run);
     assertThat(world.status().conditions())
-        .filteredOn(condition -> !condition.getType().equals("SafetyMode"))
-        .extracting(Condition::getStatus)
-        .containsOnly("False");
+        .filteredOn(condition -> !condition.getStatus().equals("False"))
+        .extracting(Condition::getType)
+        .containsOnly("SafetyMode", "UpToDate");
     assertThat(world.status().readyReplicas()).isZero();
     assertThat(world.status().leader()).isEmpty();
     world.specify(Specs.replicas(3));
