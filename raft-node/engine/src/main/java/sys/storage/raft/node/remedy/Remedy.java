@@ -15,6 +15,10 @@ public enum Remedy {
   MORE_MEMORY(
       "raise spec.resources.limits.memory",
       "raise RAFT_DIRECT_MEMORY, and any memory limit of the container or service"),
+  STOP_REQUIRING_AUTH("first remove spec.auth", "first restart the members without --require-auth"),
+  FOLLOW_ETCD("set spec.replicaOf", "run raft-node etcd follow"),
+  SWITCH_FROM_ETCD("switch by removing spec.replicaOf", "run raft-node etcd switch"),
+  UNDO_SWITCH("undo it by restoring spec.replicaOf", "run raft-node etcd undo"),
   SET_VARIABLE("set %s in spec.env", "start the member with %s");
 
   private final String withOperator;

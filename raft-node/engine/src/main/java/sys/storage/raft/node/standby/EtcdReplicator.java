@@ -10,6 +10,7 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
 import sys.storage.raft.client.settings.FeatureLevel;
+import sys.storage.raft.node.remedy.Remedy;
 import sys.storage.raft.node.state.lineage.ClusterRole;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.ReplicationPosition;
@@ -124,7 +125,7 @@ public final class EtcdReplicator implements Replicator {
       report =
           new Report(
               Copying.DISCONNECTED,
-              "the leader has no access to etcd: set spec.replicaOf, or run raft-node etcd follow");
+              "the leader has no access to etcd. " + Remedy.FOLLOW_ETCD.text());
       return RETRY;
     }
     try {

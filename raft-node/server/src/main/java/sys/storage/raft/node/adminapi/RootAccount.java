@@ -17,6 +17,7 @@ import sys.storage.raft.node.admin.AdminErrorMapper;
 import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.problem.ProblemException;
+import sys.storage.raft.node.remedy.Remedy;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.PasswordHashes;
 import sys.storage.raft.node.state.auth.PermissionChecker;
@@ -104,7 +105,8 @@ public final class RootAccount {
         throw ProblemException.forbidden(
             Problem.FORBIDDEN,
             "root was created with --no-password, and can get one only while authentication is"
-                + " disabled: remove spec.auth, run etcdctl auth disable, and add spec.auth again");
+                + " disabled: run etcdctl auth disable, and then require authentication again. "
+                + Remedy.STOP_REQUIRING_AUTH.text());
       }
       execute(Kind.USER_DELETE, AuthUserDeleteRequest.newBuilder().setName(Accounts.ROOT).build());
     }

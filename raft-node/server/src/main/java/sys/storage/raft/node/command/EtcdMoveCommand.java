@@ -35,7 +35,7 @@ import sys.storage.raft.node.voters.Steps;
       "  raft-node etcd compare kv1 kv2 kv3",
       "  raft-node etcd switch kv1 kv2 kv3",
       "",
-      "With the operator, edit spec.replicaOf to follow, switch and undo."
+      "With the operator, edit the RaftCluster's replicaOf to follow, switch and undo."
     },
     subcommands = {
       EtcdMoveCommand.Follow.class,

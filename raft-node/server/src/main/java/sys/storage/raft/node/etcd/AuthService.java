@@ -48,6 +48,7 @@ import sys.storage.raft.etcd.api.AuthenticateResponse;
 import sys.storage.raft.etcd.api.Permission;
 import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.member.MemberView;
+import sys.storage.raft.node.remedy.Remedy;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.auth.User;
@@ -119,8 +120,8 @@ final class AuthService extends AuthGrpc.AuthImplBase {
       out.onError(
           Status.FAILED_PRECONDITION
               .withDescription(
-                  "etcdserver: this member requires authentication: first remove spec.auth, or"
-                      + " --require-auth")
+                  "etcdserver: this member requires authentication. "
+                      + Remedy.STOP_REQUIRING_AUTH.text())
               .asRuntimeException());
       return;
     }

@@ -12,6 +12,7 @@ import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
+import sys.storage.raft.node.remedy.Remedy;
 import sys.storage.raft.node.voters.Steps;
 import sys.storage.raft.node.voters.Steps.Failure;
 import sys.storage.raft.node.voters.Steps.NotYet;
@@ -75,7 +76,7 @@ public final class SwitchSteps implements Steps.Step {
     if (begun) {
       begun = false;
       throw new Failure(
-          "the switch was undone, so keep etcd running. If the operator manages this cluster, switch by removing spec.replicaOf");
+          "the switch was undone, so keep etcd running. " + Remedy.SWITCH_FROM_ETCD.text());
     }
     members.shareAccess(leader, forced);
     if (leader.etcdSwitch().isEmpty()) {

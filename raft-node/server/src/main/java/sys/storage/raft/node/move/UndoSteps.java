@@ -8,6 +8,7 @@ import java.util.function.LongSupplier;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
+import sys.storage.raft.node.remedy.Remedy;
 import sys.storage.raft.node.voters.Steps;
 import sys.storage.raft.node.voters.Steps.Failure;
 import sys.storage.raft.node.voters.Steps.NotYet;
@@ -60,8 +61,7 @@ public final class UndoSteps implements Steps.Step {
 
   private void cancel(Leader leader) throws Failure, NotYet {
     if (cancelled) {
-      throw new Failure(
-          "the switch was started again. If the operator manages this cluster, undo by restoring spec.replicaOf");
+      throw new Failure("the switch was started again. " + Remedy.UNDO_SWITCH.text());
     }
     if (leader.standby().accessVersion().isEmpty()) {
       members.shareAccess(leader, false);

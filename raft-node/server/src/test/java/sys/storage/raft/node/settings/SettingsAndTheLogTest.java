@@ -97,9 +97,12 @@ class SettingsAndTheLogTest {
       assertThat(variable.find()).as("%s has a variable", option.longestName()).isTrue();
       List<String> accepted =
           VALUES.stream().filter(value -> accepts(flags, option.longestName(), value)).toList();
+      // A member without the etcd API can have no metrics port.
+      boolean fixed =
+          option.longestName().equals("--metrics-port") && flags.contains("--etcd-port=0");
       assertThat(accepted)
           .as("values that %s accepts: add some that fit", option.longestName())
-          .hasSizeGreaterThanOrEqualTo(MACHINES.size() - 1);
+          .hasSizeGreaterThanOrEqualTo(fixed ? 1 : MACHINES.size() - 1);
       String value = accepted.get(member % accepted.size());
       flags.add(option.longestName() + "=" + value);
       variables.put(variable.group(1), value);
