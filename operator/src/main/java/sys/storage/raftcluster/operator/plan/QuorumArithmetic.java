@@ -63,6 +63,18 @@ public final class QuorumArithmetic {
   }
 
   /**
+   * Whether the running voters have a majority only with this member. One or two voters are exempt,
+   * because they could otherwise never be restarted.
+   */
+  static boolean isNeeded(Configuration configuration, Set<MemberId> running, MemberId member) {
+    var others = new HashSet<>(running);
+    others.remove(member);
+    return active(configuration)
+        .anyMatch(
+            voters -> voters.size() > FEW && holds(voters, running) && !holds(voters, others));
+  }
+
+  /**
    * How many healthy voters may fail before writes stop: the minimum over the active
    * configurations.
    */

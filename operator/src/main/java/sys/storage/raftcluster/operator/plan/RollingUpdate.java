@@ -26,7 +26,9 @@ final class RollingUpdate {
         .filter(pod -> !MemberPodLifecycle.endsItsDisk(situation.seen(), pod))
         .filter(pod -> !UpdateOrder.growsFirst(situation, pod))
         .filter(pod -> !UpdateOrder.leavesAfterUpdate(situation, pod))
-        .min(Comparator.comparingInt(pod -> rank(situation, pod)))
+        .min(
+            Comparator.<ObservedPod>comparingInt(pod -> rank(situation, pod))
+                .thenComparing(pod -> lagsButIsNeeded(situation, pod)))
         .map(
             pod -> {
               Optional<MemberId> member = member(configuration, pod);
@@ -35,7 +37,9 @@ final class RollingUpdate {
                   member
                       .map(id -> QuorumArithmetic.mayRestart(configuration, caughtUp, id))
                       .orElse(true);
-              if (!allowed || anotherIsOnItsWay(situation, pod)) {
+              if (!allowed
+                  || lagsButIsNeeded(situation, pod)
+                  || anotherIsOnItsWay(situation, pod)) {
                 List<String> missing = notServing(situation, pod);
                 return Action.Hold.asBefore(
                     HoldReason.RESTART_DEFERRED,
@@ -59,6 +63,14 @@ final class RollingUpdate {
         .filter(id -> id.equals(situation.leader().member().id()))
         .flatMap(_ -> situation.transferTarget(situation.configuration().voters()))
         .map(target -> new Action.TransferLeader(situation.addressee(), target, false, false));
+  }
+
+  /** A voter that lags does not count as healthy, but the quorum may still depend on it. */
+  private static boolean lagsButIsNeeded(Situation situation, ObservedPod pod) {
+    return member(situation.configuration(), pod)
+        .filter(id -> !situation.caughtUp().contains(id))
+        .filter(id -> QuorumArithmetic.isNeeded(situation.configuration(), situation.live(), id))
+        .isPresent();
   }
 
   private static boolean anotherIsOnItsWay(Situation situation, ObservedPod candidate) {

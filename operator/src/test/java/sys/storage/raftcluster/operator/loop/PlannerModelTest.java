@@ -52,6 +52,26 @@ class PlannerModelTest {
     play(Sequence.on(layout), incidents);
   }
 
+  @Example
+  void aLaggingVoterIsNotRestartedWhileTheQuorumNeedsIt() {
+    Sequence.on(new Layout(6, 3, Layout.Volumes.LOCAL, false))
+        .play(
+            List.of(
+                new Incident.Crash(0),
+                new Incident.Passes(3),
+                new Incident.DrainNode(5),
+                new Incident.Passes(8),
+                new Incident.DrainNode(2),
+                new Incident.Meanwhile(4, new Incident.KillNode(6)),
+                new Incident.KillNode(0),
+                new Incident.RetainStorage(true),
+                new Incident.Recover(),
+                new Incident.NewTemplate(true),
+                new Incident.Silence(3),
+                new Incident.Overtaken(3, new Incident.CutOff(2), 20),
+                new Incident.Passes(7)));
+  }
+
   private static void play(Sequence sequence, List<Incident> incidents) {
     sequence.play(incidents);
     sequences++;
