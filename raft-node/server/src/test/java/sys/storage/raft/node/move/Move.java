@@ -87,6 +87,15 @@ final class Move {
     clients.put(MARKER);
     faults.whileFollowing();
     clients.awaitWrites(15);
+    // The command gives up after 10 s, and killed members may need longer on a busy machine.
+    site.journal.waitFor(
+        "a leader that follows etcd",
+        () ->
+            members
+                .standby()
+                .copying()
+                .filter(it -> it.state().equals(StandbyStatus.Copying.FOLLOWING))
+                .isPresent());
     members.command("etcd", "status").complete();
     members.command("etcd", "compare").complete();
   }
