@@ -87,7 +87,14 @@ final class Move {
     clients.put(MARKER);
     faults.whileFollowing();
     clients.awaitWrites(15);
-    // The command gives up after 10 s, and killed members may need longer on a busy machine.
+    // The status gives up after 10 s, and killed members may need longer on a busy machine.
+    site.journal.waitFor("all members", () -> members.statuses().size() == site.hosts.size());
+    // A member that was down during the first command has no access, and the user is told to repeat
+    // it.
+    if (members.statuses().stream()
+        .anyMatch(it -> it.standby().flatMap(StandbyStatus::accessVersion).isEmpty())) {
+      members.command(etcd.clientFlags(), "etcd", "follow").complete();
+    }
     site.journal.waitFor(
         "a leader that follows etcd",
         () ->
