@@ -125,7 +125,8 @@ public final class Story {
 
   private void settle() throws InterruptedException {
     Optional<String> wrong = Optional.empty();
-    for (int pass = 0; pass < PATIENCE; pass++) {
+    // A move takes a membership change for each voter.
+    for (int pass = 0; pass < (moving ? 2 * PATIENCE : PATIENCE); pass++) {
       cluster.pass();
       wrong = wrong();
       if (wrong.isEmpty()) {
