@@ -74,7 +74,7 @@ class EditsTest {
 
   @Test
   void aMoveOfStorageConvergesOrSaysWhy(@TempDir Path volumes) throws InterruptedException {
-    for (long seed = SEED; seed < SEED + Math.ceilDiv(SEQUENCES, 20); seed++) {
+    for (long seed = SEED; seed < SEED + Math.ceilDiv(SEQUENCES, 6); seed++) {
       var story = new Story(cluster(volumes, EditsTest::writes), seed);
       try {
         story.begin();
