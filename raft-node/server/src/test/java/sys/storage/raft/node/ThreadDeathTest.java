@@ -88,6 +88,9 @@ class ThreadDeathTest {
       var absent = new Member("2", new UUID(0, 2));
       ok(node.admin().addLearner(new AdminRequest.AddLearner(TestCluster.ID, 1, index, absent)));
 
+      // Loads the fast path, which the first write misses while the member is still catching up.
+      assertThat(Http.get(node.api().resolve("/kv/k")).body()).contains("v");
+
       breakMethod(attach(node.output()), "sys.storage.raft.node." + type, method);
       ask(node);
 
@@ -108,7 +111,8 @@ class ThreadDeathTest {
             .header("Content-Type", "application/octet-stream")
             .PUT(BodyPublishers.ofString("w"));
     var look = HttpRequest.newBuilder(node.api().resolve("/health/ready"));
-    for (HttpRequest request : List.of(write.build(), look.build())) {
+    var read = HttpRequest.newBuilder(node.api().resolve("/kv/k"));
+    for (HttpRequest request : List.of(write.build(), read.build(), look.build())) {
       var unused = TestNode.HTTP.sendAsync(request, BodyHandlers.discarding());
     }
   }
@@ -154,6 +158,7 @@ class ThreadDeathTest {
                 builder.with(element);
               }
             });
+    await().atMost(END).until(() -> !node.classesByName(type).isEmpty());
     node.redefineClasses(Map.of(node.classesByName(type).getFirst(), broken));
   }
 }
