@@ -50,7 +50,7 @@ public final class Planner {
   }
 
   private static Action members(DesiredState desired, Observation seen, Instant now) {
-    return PodRules.next(desired, seen)
+    return PodRules.next(desired, seen, now)
         .or(() -> QuorumRules.startOrStop(desired, seen))
         .orElseGet(
             () ->

@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.plan;
 
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -22,11 +23,11 @@ final class PodRules {
 
   private PodRules() {}
 
-  static Optional<Action> next(DesiredState desired, Observation seen) {
+  static Optional<Action> next(DesiredState desired, Observation seen, Instant now) {
     return unlabelledPods(seen)
         .or(() -> ClaimMaintenance.next(desired, seen))
         .or(() -> MissingPods.restore(desired, seen))
-        .or(() -> replaceBrokenPod(seen))
+        .or(() -> replaceBrokenPod(desired, seen, now))
         .or(() -> CopiedVolumes.renewPods(seen));
   }
 
@@ -76,12 +77,14 @@ final class PodRules {
    * needs a leader, so without this rule a wrong image or memory unit could never be corrected.
    *
    * <p>A pod that is still starting or has been ready before is normally left to the rolling
-   * update, because the next majority may need its member.
+   * update, because the next majority may need its member. So is a pod that the current majority
+   * needs.
    */
-  private static Optional<Action> replaceBrokenPod(Observation seen) {
+  private static Optional<Action> replaceBrokenPod(
+      DesiredState desired, Observation seen, Instant now) {
     return seen.pods().values().stream()
         .filter(pod -> pod.outdated() && !pod.terminating())
-        .filter(pod -> isBroken(seen, pod))
+        .filter(pod -> isBroken(seen, pod) && !quorumNeeds(desired, seen, now, pod))
         .filter(pod -> !MemberPodLifecycle.endsItsDisk(seen, pod))
         .findFirst()
         .map(
@@ -91,6 +94,14 @@ final class PodRules {
                     pod,
                     "it has not become ready, and the pod template has changed since it was"
                         + " created"));
+  }
+
+  private static boolean quorumNeeds(
+      DesiredState desired, Observation seen, Instant now, ObservedPod pod) {
+    return seen.leader()
+        .asOptional()
+        .filter(leader -> new Situation(desired, seen, leader, now).quorumNeeds(pod))
+        .isPresent();
   }
 
   private static boolean isBroken(Observation seen, ObservedPod pod) {

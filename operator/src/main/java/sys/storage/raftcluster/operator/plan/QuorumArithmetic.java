@@ -41,10 +41,11 @@ public final class QuorumArithmetic {
   /**
    * Whether a voter's pod may be restarted.
    *
-   * <p>An unhealthy voter may always be restarted, because it contributes to no majority and a
-   * restart may fix it. A healthy voter may be restarted only if all other voters are healthy,
-   * which shows that the previously restarted pod has rejoined. The other voters must also form a
-   * majority of each active configuration.
+   * <p>An unhealthy voter passes this check, because a restart may fix it. The quorum may still
+   * depend on such a voter, so the caller must also ask {@link Situation#quorumNeeds}. A healthy
+   * voter may be restarted only if all other voters are healthy, which shows that the previously
+   * restarted pod has rejoined. The other voters must also form a majority of each active
+   * configuration.
    *
    * <p>With one or two voters, any restart pauses writes. Such a cluster could otherwise never be
    * updated, so its voters may still be restarted, one at a time.

@@ -28,7 +28,7 @@ final class RollingUpdate {
         .filter(pod -> !UpdateOrder.leavesAfterUpdate(situation, pod))
         .min(
             Comparator.<ObservedPod>comparingInt(pod -> rank(situation, pod))
-                .thenComparing(pod -> lagsButIsNeeded(situation, pod)))
+                .thenComparing(situation::quorumNeeds))
         .map(
             pod -> {
               Optional<MemberId> member = member(configuration, pod);
@@ -37,9 +37,7 @@ final class RollingUpdate {
                   member
                       .map(id -> QuorumArithmetic.mayRestart(configuration, caughtUp, id))
                       .orElse(true);
-              if (!allowed
-                  || lagsButIsNeeded(situation, pod)
-                  || anotherIsOnItsWay(situation, pod)) {
+              if (!allowed || situation.quorumNeeds(pod) || anotherIsOnItsWay(situation, pod)) {
                 List<String> missing = notServing(situation, pod);
                 return Action.Hold.asBefore(
                     HoldReason.RESTART_DEFERRED,
@@ -63,14 +61,6 @@ final class RollingUpdate {
         .filter(id -> id.equals(situation.leader().member().id()))
         .flatMap(_ -> situation.transferTarget(situation.configuration().voters()))
         .map(target -> new Action.TransferLeader(situation.addressee(), target, false, false));
-  }
-
-  /** A voter that lags does not count as healthy, but the quorum may still depend on it. */
-  private static boolean lagsButIsNeeded(Situation situation, ObservedPod pod) {
-    return member(situation.configuration(), pod)
-        .filter(id -> !situation.caughtUp().contains(id))
-        .filter(id -> QuorumArithmetic.isNeeded(situation.configuration(), situation.live(), id))
-        .isPresent();
   }
 
   private static boolean anotherIsOnItsWay(Situation situation, ObservedPod candidate) {

@@ -18,6 +18,7 @@ import net.jqwik.api.lifecycle.AfterContainer;
 import sys.storage.harness.seeds.TestSeed;
 import sys.storage.raftcluster.operator.model.Incident;
 import sys.storage.raftcluster.operator.model.Incidents;
+import sys.storage.raftcluster.operator.model.LaggingVoterStory;
 import sys.storage.raftcluster.operator.model.Layout;
 import sys.storage.raftcluster.operator.model.Rare;
 import sys.storage.raftcluster.operator.model.Sequence;
@@ -54,22 +55,7 @@ class PlannerModelTest {
 
   @Example
   void aLaggingVoterIsNotRestartedWhileTheQuorumNeedsIt() {
-    Sequence.on(new Layout(6, 3, Layout.Volumes.LOCAL, false))
-        .play(
-            List.of(
-                new Incident.Crash(0),
-                new Incident.Passes(3),
-                new Incident.DrainNode(5),
-                new Incident.Passes(8),
-                new Incident.DrainNode(2),
-                new Incident.Meanwhile(4, new Incident.KillNode(6)),
-                new Incident.KillNode(0),
-                new Incident.RetainStorage(true),
-                new Incident.Recover(),
-                new Incident.NewTemplate(true),
-                new Incident.Silence(3),
-                new Incident.Overtaken(3, new Incident.CutOff(2), 20),
-                new Incident.Passes(7)));
+    LaggingVoterStory.play();
   }
 
   private static void play(Sequence sequence, List<Incident> incidents) {

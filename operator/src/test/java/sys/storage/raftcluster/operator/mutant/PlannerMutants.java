@@ -145,6 +145,14 @@ final class PlannerMutants {
             in("plan.UpdateOrder", new Returns("updateFirst", Optional.empty()))));
   }
 
+  static Mutant ofLaggingVoter() {
+    return mutant(
+        "a lagging voter is always restarted",
+        "The quorum depends on it while another voter is down.",
+        killedBy("RestartsKeepMajorities"),
+        in("plan.Situation", new Returns("quorumNeeds", false)));
+  }
+
   static List<Mutant> all() {
     return List.of(
         mutant(
@@ -257,6 +265,7 @@ final class PlannerMutants {
             "Each restart is one more voter down.",
             killedBy("OneVoterAtATime", "RestartsKeepMajorities"),
             in("plan.QuorumArithmetic", new Returns("mayRestart", true)),
+            in("plan.Situation", new Returns("quorumNeeds", false)),
             in("plan.RollingUpdate", new Returns("anotherIsOnItsWay", false))),
         mutant(
             "a disk is given up whatever the others hold",

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import sys.storage.harness.mutation.Mutant;
@@ -37,6 +38,12 @@ class PlannerMutantsTest {
   @MethodSource("updateMutants")
   void breaksTheUpdateRuleThatItIsAbout(Mutant mutant) {
     kill(mutant, UpdateSeed.class, new UpdateSeed());
+  }
+
+  @Tag("mutants")
+  @Test
+  void restartsALaggingVoterThatTheQuorumNeeds() {
+    kill(PlannerMutants.ofLaggingVoter(), LaggingVoterSeed.class, new LaggingVoterSeed());
   }
 
   static Stream<Mutant> nodeMutants() {

@@ -80,6 +80,27 @@ class NewTemplateTest {
   }
 
   @Test
+  void keepsALaggingVoterThatTheQuorumNeeds() {
+    var scene = new Scene().pods(Readiness.LOST, true, 1).lags(member(1));
+    assertThat(scene.plan()).isInstanceOf(Action.DeletePod.class);
+    holds(scene.notHeard(member(2)), HoldReason.RESTART_DEFERRED);
+  }
+
+  @Test
+  void keepsALaggingVoterWhileTheLeaderStillCountsADeletedPod() {
+    var scene = new Scene().pods(Readiness.LOST, true, 1).lags(member(1));
+    holds(scene.endingPod(2), HoldReason.RESTART_DEFERRED);
+    holds(scene.noPod(2), HoldReason.RESTART_DEFERRED);
+  }
+
+  @Test
+  void keepsAPodThatHasNeverBeenReadyWhileTheQuorumNeedsItsVoter() {
+    var scene = new Scene().pods(Readiness.OVERDUE, true, 1).heardOnlyByLeader(1);
+    assertThat(scene.plan()).isInstanceOf(Action.DeletePod.class);
+    holds(scene.notHeard(member(2)), HoldReason.RESTART_DEFERRED);
+  }
+
+  @Test
   void leavesAMemberTimeToStart() {
     // It may vote already: the next majority may need it.
     var scene = new Scene().pods(Readiness.STARTING, true, 1).silentNode(1);

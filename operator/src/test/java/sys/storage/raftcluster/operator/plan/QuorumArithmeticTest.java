@@ -62,7 +62,7 @@ class QuorumArithmeticTest {
   }
 
   @Test
-  void anUnhealthyVoterMayAlwaysRestart() {
+  void anUnhealthyVoterNeedNotWaitForTheOthersToBeHealthy() {
     var three = Configuration.of(members(0, 1, 2));
     assertThat(QuorumArithmetic.mayRestart(three, members(0, 1), member(2))).isTrue();
     assertThat(QuorumArithmetic.mayRestart(three, members(0), member(2))).isTrue();

@@ -161,6 +161,12 @@ final class Scene extends Wishes {
     return this;
   }
 
+  /** The operator gets no answer from the node, but the leader still hears from it. */
+  Scene heardOnlyByLeader(int ordinal) {
+    nodes.put(ordinal, new LookupResult.Unreachable<>("timed out"));
+    return this;
+  }
+
   Scene noPod(int ordinal) {
     pods.remove(ordinal);
     nodes.remove(ordinal);
