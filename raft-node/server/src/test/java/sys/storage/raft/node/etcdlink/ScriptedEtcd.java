@@ -1,5 +1,8 @@
 package sys.storage.raft.node.etcdlink;
 
+import static sys.storage.harness.patience.Eventually.await;
+import static sys.storage.raft.node.testing.TestCluster.PATIENCE;
+
 import io.grpc.HandlerRegistry;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -109,5 +112,7 @@ final class ScriptedEtcd implements AutoCloseable {
   @Override
   public void close() {
     server.shutdownNow();
+    // Connections close in the background, and could still answer a test's next call.
+    await().atMost(PATIENCE).until(server::isTerminated);
   }
 }
