@@ -11,8 +11,9 @@ public final class Annotations {
   public static final String REPLACE_MEMBER = RaftCluster.GROUP + "/replace-member";
 
   /**
-   * Written by the operator: the disk that is being replaced, {@code demo-2/<incarnation>/<UID of
-   * the claim>}, and the {@link #REPLACE_MEMBER} that is done but that a file still declares.
+   * The operator notes in this annotation the disk that is being replaced, as {@code
+   * demo-2/<incarnation>/<UID of the claim>}, and the {@link #REPLACE_MEMBER} that is done but that
+   * a file still declares.
    */
   public static final String REPLACEMENT = RaftCluster.GROUP + "/replacement";
 
@@ -29,7 +30,7 @@ public final class Annotations {
    */
   public static final String FORCE_NEW_CLUSTER = RaftCluster.GROUP + "/force-new-cluster";
 
-  /** Written by the operator: like {@link #REPLACEMENT}, for {@link #FORCE_NEW_CLUSTER}. */
+  /** The operator notes the progress of {@link #FORCE_NEW_CLUSTER} in this annotation. */
   public static final String RECOVERY = RaftCluster.GROUP + "/recovery";
 
   /**
@@ -51,8 +52,8 @@ public final class Annotations {
   public static final String ROTATE_ADMIN_SECRET = RaftCluster.GROUP + "/rotate-admin-secret";
 
   /**
-   * Written by the operator: the storage class and size that new claims may ask for, and the claims
-   * that {@code spec.replaceVolumes} is replacing.
+   * The operator notes in this annotation the storage class and size that new claims may ask for,
+   * and the claims that {@code spec.replaceVolumes} is replacing.
    */
   public static final String APPROVED_VOLUMES = RaftCluster.GROUP + "/approved-volumes";
 

@@ -15,7 +15,10 @@ import sys.storage.raftcluster.operator.report.WaitConditions;
 
 /** Tells tools whether a RaftBackup is in progress, has failed or is complete. */
 final class BackupProgress {
-  /** The tool that created the backup may be about to create or change its cluster. */
+  /**
+   * How long an obstacle may last before the backup counts as stalled. The tool that created the
+   * backup may be about to create or change its cluster.
+   */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private BackupProgress() {}

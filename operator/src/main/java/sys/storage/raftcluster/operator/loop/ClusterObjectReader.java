@@ -101,7 +101,7 @@ record ClusterObjectReader(
     }
   }
 
-  /** The probe is looked for whatever the spec says, because a rollback may have left it behind. */
+  /** Reads the volume probe whatever the spec says, because a rollback may have left it behind. */
   private Optional<ObservedProbe> probe() {
     return podNamed(VolumeProbePod.name(cluster))
         .map(
@@ -115,7 +115,7 @@ record ClusterObjectReader(
             });
   }
 
-  /** The operator may list pods, but not get them. */
+  /** Finds a pod by listing, because the operator has no right to get one. */
   private Optional<Pod> podNamed(String name) {
     return context
         .getClient()

@@ -43,7 +43,7 @@ final class RequeueDelay {
   private static Duration pending(Action action, Duration underWay) {
     return switch (action) {
       case Action.Settled _ -> AT_REST;
-      // Nobody can write until the user has seen that etcd may be stopped.
+      // No client can write until the user has seen that etcd may be stopped.
       case Action.Hold hold when hold.reason() == HoldReason.SWITCHING -> SHORTEST_WAIT;
       case Action.Hold(HoldReason reason, String _, var _) ->
           reason.needsPerson() || reason.isRest() ? AT_REST : waiting(underWay);

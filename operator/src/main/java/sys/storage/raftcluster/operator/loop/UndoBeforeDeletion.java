@@ -27,7 +27,7 @@ record UndoBeforeDeletion(
 
   private static final Logger LOG = LoggerFactory.getLogger(UndoBeforeDeletion.class);
 
-  /** The wait has a limit, because etcd or the members may be gone for good. */
+  /** How long a deletion waits for the undo. etcd or the members may be gone for good. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /** Takes the next step, and returns whether the deletion may go on. */

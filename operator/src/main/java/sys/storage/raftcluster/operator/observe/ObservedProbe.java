@@ -28,10 +28,16 @@ public record ObservedProbe(
     Optional<VolumeRequest> mounted,
     Optional<String> failure) {
 
-  /** Long enough for an autoscaler to add a Kubernetes node, and for a provisioner to retry. */
+  /**
+   * How long the probe may take to run. In this time, an autoscaler can add a Kubernetes node, and
+   * a provisioner can retry.
+   */
   private static final Duration RUNS_WITHIN = Duration.ofMinutes(5);
 
-  /** A tool may apply the StorageClass shortly after the RaftCluster. */
+  /**
+   * How long the class may be missing. A tool may apply the StorageClass shortly after the
+   * RaftCluster.
+   */
   private static final Duration CLASS_APPEARS_WITHIN = Duration.ofSeconds(30);
 
   private static final Pattern NO_CLASS = Pattern.compile("storageclass\\S* \"\\S+\" not found");
@@ -68,7 +74,10 @@ public record ObservedProbe(
             : Optional.empty());
   }
 
-  /** An injected sidecar may keep the pod from ending, so the container's own end counts too. */
+  /**
+   * Whether the probe has succeeded. An injected sidecar may keep the pod from ending, so the
+   * container's own end counts too.
+   */
   private static boolean hasRun(Pod pod) {
     return pod.getStatus() != null
         && ("Succeeded".equals(pod.getStatus().getPhase())

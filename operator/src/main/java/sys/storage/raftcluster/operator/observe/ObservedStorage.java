@@ -39,7 +39,7 @@ public record ObservedStorage(
         probe);
   }
 
-  /** Empty if the claim has no volume, and so holds no data. */
+  /** Returns what the claim requests; empty if the claim has no volume, and so holds no data. */
   public Optional<VolumeRequest> requestOf(ObservedClaim claim) {
     return Optional.ofNullable(requests.get(claim.uid())).filter(_ -> claim.bound());
   }

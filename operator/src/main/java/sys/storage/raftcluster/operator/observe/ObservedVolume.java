@@ -90,7 +90,7 @@ public record ObservedVolume(
                     || (DRIVERS_HOST_KEY.matcher(key).matches() && !isShared(key, nodes)));
   }
 
-  /** A label that has the same value on two nodes names a group, whatever it is called. */
+  /** Whether two Kubernetes nodes have the same value for the label, which then names a group. */
   private static boolean isShared(String key, List<Node> nodes) {
     List<String> values =
         nodes.stream()
@@ -99,7 +99,10 @@ public record ObservedVolume(
     return Set.copyOf(values).size() < values.size();
   }
 
-  /** A host that registers again lacks the driver's label until the driver has started there. */
+  /**
+   * Whether the volume's host still lacks the driver's label. A host that registers again gets that
+   * label only when the driver has started there.
+   */
   private static boolean awaitsDriver(NodeSelectorTerm term, Node node) {
     return ties(term)
         .filter(rule -> rule.getValues().contains(node.getMetadata().getName()))

@@ -15,7 +15,7 @@ import sys.storage.raftcluster.operator.workload.SecretTexts;
  */
 public record RootPassword(String text, String version) {
 
-  /** Bcrypt would ignore further bytes. */
+  /** The length of the longest password. Bcrypt would ignore further bytes. */
   private static final int MAX_BYTES = 72;
 
   /** What a decoder puts in place of bytes that are not UTF-8. */

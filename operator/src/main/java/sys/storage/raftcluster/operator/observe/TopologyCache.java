@@ -50,8 +50,9 @@ public final class TopologyCache {
   private final Map<String, Used> used = new ConcurrentHashMap<>();
 
   /**
-   * By the UIDs of cluster and claim. A deleted Node leaves no time behind, so a new operator
-   * counts from its own start, which can only keep a disk for longer.
+   * The time at which each volume's host was first missed, by the UIDs of cluster and claim. A
+   * deleted Node leaves no time behind, so a new operator counts from its own start, which can only
+   * keep a disk for longer.
    */
   private final Map<String, Map<String, Instant>> hostsMissed = new ConcurrentHashMap<>();
 

@@ -111,7 +111,10 @@ final class ChangePreconditions {
                         .formatted(time, Math.max(1, interval.toSeconds()), cooldown.toSeconds())));
   }
 
-  /** A recorded time in the future came from a wrong clock, and must not block changes. */
+  /**
+   * Returns the end of the delay. A recorded time in the future came from a wrong clock, and must
+   * not block changes.
+   */
   private static Optional<Instant> after(
       Situation situation, Optional<Instant> recorded, Duration delay) {
     return recorded.filter(time -> !time.isAfter(situation.now())).map(time -> time.plus(delay));

@@ -69,7 +69,8 @@ final class ChangeRules {
   }
 
   /**
-   * A learner may take minutes to catch up, and neither a drain nor clients should wait for that.
+   * Returns an action that goes ahead of the wait for a learner. A learner may take minutes to
+   * catch up, and neither a drain nor clients should wait for that.
    */
   private static Optional<Action> whileCatchingUp(Situation situation, Action change) {
     return change instanceof Action.CatchUp && situation.anyCatchingUp()

@@ -170,7 +170,10 @@ public record Command(
     return entries().filter(entry -> !isInProgress(entry) && !entry.startsWith(DECLARED)).toList();
   }
 
-  /** Only a bound request has two slashes. One that the user wrote is noted when it is done. */
+  /**
+   * Whether the entry is a request that the operator has bound. Only a bound request has two
+   * slashes. If the user wrote it in that form, the operator notes it only when it is done.
+   */
   private boolean isInProgress(String entry) {
     return entry.indexOf('/') != entry.lastIndexOf('/') && !request.equals(Optional.of(entry));
   }

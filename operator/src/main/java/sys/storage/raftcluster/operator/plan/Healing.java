@@ -91,8 +91,9 @@ public final class Healing {
   }
 
   /**
-   * Without a spare node, haste gains nothing. The wait has an end nevertheless, because an
-   * autoscaler adds no node for a pod that is tied to a deleted one.
+   * Returns until when healing waits for a deleted host to register again. Healing waits only while
+   * there is no spare node. The wait is limited, because an autoscaler adds no node for a pod that
+   * is tied to a deleted one.
    */
   private static Optional<Instant> hostAwaitedUntil(
       Situation situation, StrandedMember member, Duration delay) {

@@ -28,7 +28,7 @@ import sys.storage.raftcluster.operator.reason.ProgressReason;
  *
  * <p>A pod on a Kubernetes node that is not ready is force-deleted. If only the kubelet hangs, the
  * old process runs on, and votes until the joint change removes it. Should it win an election
- * meanwhile, the operator reports {@code NoLeader} until someone stops the machine.
+ * meanwhile, the operator reports {@code NoLeader} until a user stops the machine.
  */
 final class MemberReplacement {
 

@@ -52,7 +52,10 @@ final class PodRules {
     return yieldsToServingLabel(seen, planned) ? servingLabel(seen).orElse(planned) : planned;
   }
 
-  /** A refused growth is retried forever, and a rolling update could stop the last labelled pod. */
+  /**
+   * Whether the serving label is set before the planned action. A refused growth is retried
+   * forever, and a rolling update could stop the last labelled pod.
+   */
   private static boolean yieldsToServingLabel(Observation seen, Action planned) {
     return (planned instanceof Action.GrowClaim && seen.recorded().growthRefused())
         || (planned instanceof Action.DeletePod deletion

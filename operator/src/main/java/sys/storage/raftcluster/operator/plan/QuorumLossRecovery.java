@@ -366,7 +366,10 @@ public final class QuorumLossRecovery {
     return next(situation.desired(), situation.seen(), request -> led(situation, request));
   }
 
-  /** A request that stays in a manifest must not lie in wait for the next outage. */
+  /**
+   * Whether the request expires unused. A request that stays in a manifest must not lie in wait for
+   * the next outage.
+   */
   private static boolean expires(Situation situation, RecoveryRequest request) {
     return command(situation.desired()).declared()
         && !newClusterId(request).equals(Optional.of(situation.clusterId()));

@@ -38,7 +38,7 @@ final class StorageMove {
 
   private StorageMove() {}
 
-  /** The next step. Only for a cluster that is otherwise settled. */
+  /** Returns the next step of the move. The cluster must be settled in all other respects. */
   static Optional<Action> next(Situation situation) {
     DesiredState desired = situation.desired();
     List<ObservedClaim> due = due(desired, situation.seen());
@@ -76,7 +76,10 @@ final class StorageMove {
     return seen.storage().requestOf(claim).filter(it -> !mayStay(desired, it)).isPresent();
   }
 
-  /** Without {@code replaceVolumes}, the size in the spec is a minimum. */
+  /**
+   * Whether the claim needs no replacement. Without {@code replaceVolumes}, the size in the spec is
+   * a minimum.
+   */
   private static boolean mayStay(DesiredState desired, VolumeRequest claim) {
     return desired.volumes().replace()
         ? desired.volume().accepts(claim)
@@ -189,7 +192,10 @@ final class StorageMove {
         .orElseGet(() -> giveUp(situation, claim));
   }
 
-  /** A drain may evict a second voter, or leave no place for the successor. */
+  /**
+   * Holds the move during a drain, which may evict a second voter or leave no place for the
+   * successor.
+   */
   private static Optional<Action> drain(Situation situation) {
     return situation.configuration().voters().stream()
         .filter(voter -> !situation.staysInPlace(voter))
@@ -213,7 +219,10 @@ final class StorageMove {
                         .formatted(claim.name())));
   }
 
-  /** The last successor has its claim before it has the data, so the move waits for its health. */
+  /**
+   * Ends the move once all voters are healthy, because the last successor has its claim before it
+   * has the data.
+   */
   private static Optional<Action> end(Situation situation) {
     return situation
         .desired()

@@ -50,7 +50,10 @@ final class HealthDiagnosis {
         .or(() -> limitsTooLow(it));
   }
 
-  /** This is no impairment, because a running cluster goes on serving with its present users. */
+  /**
+   * Returns what keeps the operator from setting up authentication. This is no impairment, because
+   * a running cluster goes on serving with its present users.
+   */
   static Optional<Trouble> auth(ReportInputs it) {
     return it.situation()
         .flatMap(Authentication::obstacle)

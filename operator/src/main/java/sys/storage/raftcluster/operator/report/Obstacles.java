@@ -24,13 +24,19 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /** Finds what keeps a cluster's spec from taking effect, and needs a person if it lasts. */
 final class Obstacles {
-  /** The kubelet makes three attempts to pull an image or start a container in this time. */
+  /**
+   * How long a pod may fail. The kubelet makes three attempts to pull an image or start a container
+   * in this time.
+   */
   private static final Duration RETRIES = Duration.ofSeconds(30);
 
-  /** Another controller, such as cert-manager, may be about to provide what is missing. */
+  /** How long to wait for another controller, such as cert-manager, to provide what is missing. */
   private static final Duration OTHER_CONTROLLERS = Duration.ofMinutes(2);
 
-  /** A provider may be adding a Kubernetes node or a volume. A Deployment waits as long. */
+  /**
+   * How long to wait for a provider to add a Kubernetes node or a volume. A Deployment waits as
+   * long.
+   */
   private static final Duration PROVIDER = Duration.ofMinutes(10);
 
   private Obstacles() {}
@@ -98,7 +104,10 @@ final class Obstacles {
         : Optional.empty();
   }
 
-  /** The failure of an outdated pod says nothing about this spec, which may be a rollback. */
+  /**
+   * Returns the problems of the wanted pods. The failure of an outdated pod says nothing about this
+   * spec, which may be a rollback.
+   */
   private static Stream<SpecState.Blocked> failingPods(ReportInputs it) {
     return SpecProgress.wantedPods(it)
         .filter(pod -> pod.terminating() || (!pod.outdated() && !isTemplateChanging(it)))
@@ -145,7 +154,9 @@ final class Obstacles {
         .flatMap(Optional::stream);
   }
 
-  /** Healing needs a leader. */
+  /**
+   * Reports a lost volume that will not be healed, because healing is off or there is no leader.
+   */
   private static Optional<Trouble> lostVolume(ReportInputs it) {
     return HealthDiagnosis.impairment(it)
         .filter(trouble -> trouble.reason().equals(HealthReason.VOLUME_LOST))

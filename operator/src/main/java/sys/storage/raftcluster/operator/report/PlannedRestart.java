@@ -31,7 +31,7 @@ final class PlannedRestart {
         : Optional.empty();
   }
 
-  /** Only the previous status tells the operator's deletion of a pod from anyone else's. */
+  /** Whether the operator has begun a restart. Only the previous status shows who deleted a pod. */
   private static boolean hasBegun(ReportInputs it) {
     return it.before().conditions().stream()
         .anyMatch(

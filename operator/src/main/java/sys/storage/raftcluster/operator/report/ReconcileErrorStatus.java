@@ -13,7 +13,10 @@ import sys.storage.raftcluster.operator.reason.HealthReason;
 /** Builds the status after a pass failed with an exception. */
 public final class ReconcileErrorStatus {
 
-  /** The API server or a webhook may be restarting. */
+  /**
+   * How long errors may last before the resource counts as stalled. The API server or a webhook may
+   * be restarting.
+   */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private ReconcileErrorStatus() {}

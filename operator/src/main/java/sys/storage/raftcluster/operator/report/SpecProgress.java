@@ -60,7 +60,10 @@ final class SpecProgress {
         || (action instanceof Action.TransferLeader transfer && !transfer.partOfChange());
   }
 
-  /** A new leader does not know which version of the Secret root's password came from. */
+  /**
+   * Whether the leader has yet to confirm root's password. A new leader does not know which version
+   * of the Secret root's password came from.
+   */
   private static boolean isPasswordUnconfirmed(ReportInputs it) {
     return it.situation()
         .flatMap(situation -> situation.leader().auth())
@@ -133,7 +136,10 @@ final class SpecProgress {
                     "the cluster does not follow its primary: see the Replicating condition"));
   }
 
-  /** A backup need not exist yet, but the schedule must have been checked. */
+  /**
+   * Returns what the backups still wait for. A backup need not exist yet, but the schedule must
+   * have been checked.
+   */
   private static Optional<SpecState> backups(ReportInputs it) {
     BackupSpec backup = it.cluster().getSpec().backup();
     if (!backup.destination().asked()) {

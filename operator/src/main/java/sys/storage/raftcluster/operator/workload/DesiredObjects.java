@@ -223,7 +223,10 @@ public final class DesiredObjects {
         .build();
   }
 
-  /** A pause raises the generation too, which alone must not look like a pending change. */
+  /**
+   * Returns the generation to record, which stays the same during a pause. A pause raises the
+   * generation too, which alone must not look like a pending change.
+   */
   private String generation() {
     return existing
         .filter(_ -> cluster.getSpec().paused())

@@ -111,7 +111,10 @@ public final class MemoryGuard {
     return new Choice(template, annotations);
   }
 
-  /** A refused update is still wanted, although the StatefulSet was written for its generation. */
+  /**
+   * Drops the recorded generation if the update was refused. A refused update is still wanted,
+   * although the StatefulSet was written for its generation.
+   */
   private static StatefulSet unpinned(StatefulSet set) {
     return annotation(set, REFUSED).isEmpty()
         ? set
@@ -133,7 +136,10 @@ public final class MemoryGuard {
     return PodMemory.of(larger(set).map(MemoryGuard::parse).orElse(set.getSpec().getTemplate()));
   }
 
-  /** A single voter counts as updated even if its new pod never starts. */
+  /**
+   * Returns the capacity from before a raise that is not in effect yet. This also checks readiness,
+   * because a single voter counts as updated even if its new pod never starts.
+   */
   private static Optional<Long> raisedFrom(StatefulSet set) {
     return annotation(set, RAISED_FROM)
         .filter(text -> text.matches("[0-9]{1,18}"))

@@ -98,7 +98,7 @@ record PinnedPodTemplate(
     return copy(set).map(text -> JSON.unmarshal(text, PodTemplateSpec.class).getMetadata());
   }
 
-  /** Ignores a copy that someone has overwritten with other text. */
+  /** Ignores a copy that another client has overwritten with other text. */
   private static Optional<String> copy(StatefulSet set) {
     return Optional.ofNullable(set.getMetadata().getAnnotations().get(TEMPLATE))
         .filter(text -> text.startsWith("{") && text.endsWith("}"));

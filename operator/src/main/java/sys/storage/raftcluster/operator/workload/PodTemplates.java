@@ -121,7 +121,7 @@ final class PodTemplates {
         .withName(Names.CONTAINER)
         .withImage(spec.image())
         .withImagePullPolicy("IfNotPresent")
-        // An earlier release exits on this flag. It would ignore a variable, and serve everybody.
+        // An earlier release exits on this flag. It would ignore a variable, and serve all clients.
         .withArgs(
             spec.auth().asked() && !AuthSupport.isLacking(cluster)
                 ? List.of(REQUIRE_AUTH)
@@ -224,7 +224,10 @@ final class PodTemplates {
     return environment;
   }
 
-  /** An unset field has no variable, so that an upgrade of the operator restarts no member. */
+  /**
+   * Returns the variables for the etcd API. An unset field has no variable, so that an upgrade of
+   * the operator restarts no member.
+   */
   private static List<EnvVar> etcdSettings(RaftClusterSpec spec) {
     var settings = new ArrayList<EnvVar>();
     if (spec.maxTxnOps() != 0) {

@@ -12,7 +12,7 @@ import sys.storage.raftcluster.api.RaftClusterSpec;
  */
 public record VolumeRequest(String storageClass, long bytes) {
 
-  /** Ki, Mi, Gi and so on. */
+  /** The first letters of the binary units Ki, Mi, Gi and so on. */
   private static final String UNITS = "KMGTP";
 
   public static VolumeRequest of(RaftClusterSpec spec) {

@@ -125,7 +125,10 @@ public final class Syncs {
     }
   }
 
-  /** No sync comes until the operator has noted the command: it cannot know of it before. */
+  /**
+   * Sets the annotation, and holds syncs back until the operator has noted the command. An earlier
+   * sync would remove the command unseen.
+   */
   private void byHand(String annotation, String value) {
     run.callFaults.calm();
     world.annotate(annotation, Optional.of(value));

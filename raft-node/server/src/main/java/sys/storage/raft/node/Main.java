@@ -129,7 +129,10 @@ public final class Main implements Callable<Integer> {
     System.exit(program.execute(args));
   }
 
-  /** Has the command {@code etcd} only if an argument names it, so that a member starts sooner. */
+  /**
+   * Builds the command line. It has the command {@code etcd} only if an argument names it, so that
+   * a member starts sooner.
+   */
   public static CommandLine commandLine(String... arguments) {
     var commandLine = new CommandLine(new Main());
     if (List.of(arguments).contains("etcd")) {

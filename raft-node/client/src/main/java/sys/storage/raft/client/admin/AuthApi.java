@@ -5,6 +5,9 @@ import sys.storage.raft.client.Answer;
 /** The admin call that sets up authentication. Releases up to 0.3.0 answer {@code not-found}. */
 public interface AuthApi {
 
-  /** Idempotent: root's tokens stay valid if the password is unchanged. Call this on the leader. */
+  /**
+   * Sets root's password, and enables authentication. The call is idempotent: root's tokens stay
+   * valid if the password is unchanged. Call this on the leader.
+   */
   Answer<AdminResult.RootPasswordSet> setRootPassword(AdminRequest.SetRootPassword request);
 }

@@ -68,7 +68,7 @@ public final class EtcdFile implements Closeable {
     }
   }
 
-  /** Also indexes as much history as a member can keep in {@code historyBytes}. */
+  /** Opens the file, and indexes as much history as a member can keep in {@code historyBytes}. */
   static EtcdFile open(Path path, long historyBytes, ProgressListener progress) throws IOException {
     if (EtcdctlSnapshotFormat.hasHash(path)) {
       EtcdctlSnapshotFormat.checkHash(path, progress);

@@ -40,7 +40,10 @@ public final class SavedSnapshotReader {
     }
   }
 
-  /** The file's hash does not reveal damage that the snapshot had before it was sent. */
+  /**
+   * Checks the snapshot's CRC, because the file's hash does not reveal damage that the snapshot had
+   * before it was sent.
+   */
   private static void checkCrc(Path file, long covered, ProgressListener progress)
       throws IOException {
     if (covered < 0 || covered > Files.size(file) - SnapshotFile.CRC_BYTES) {

@@ -31,13 +31,19 @@ record CopyMemory(LocalClusterAccess cluster) {
             Math.ceilDiv(neededBytes, 1 << 20), dataLimit() >> 20, Remedy.MORE_MEMORY.text());
   }
 
-  /** One batch may use half of the reserve that a full member keeps for deletions. */
+  /**
+   * Returns the bytes that the next batch may add. One batch may use half of the reserve that a
+   * full member keeps for deletions.
+   */
   long roomForBatch() {
     long most = cluster.memoryLimitBytes();
     return most - (most - MemoryLimit.fullAt(most)) / 2 - cluster.state().memoryBytes();
   }
 
-  /** The history copies each replaced value, so even a small event may need much memory. */
+  /**
+   * Estimates the memory that a revision adds. The history copies each replaced value, so even a
+   * small event may need much memory.
+   */
   long growth(EtcdClient.Revision revision) {
     long bytes = 0;
     for (Event event : revision.events()) {

@@ -18,7 +18,7 @@ public record DownloadedEtcdSnapshots(LocalClusterAccess cluster, StandbyFiles f
     implements EtcdSnapshots {
   private static final int BUFFER_BYTES = 64 << 10;
 
-  /** The download must not take the space that the member needs for its log. */
+  /** The disk space that a download leaves free for the member's log. */
   private static final long RESERVED_BYTES = 128L << 20;
 
   @Override

@@ -124,7 +124,10 @@ public final class EtcdComparison implements AutoCloseable {
     return enter(isCopy ? Phase.CATCH_UP : Phase.SETTLE);
   }
 
-  /** Without this wait, a copy that has stalled would be called equal, at an old revision. */
+  /**
+   * Waits until the copy has etcd's revision. A stalled copy would otherwise be called equal, at an
+   * old revision.
+   */
   private Duration catchUp() {
     long reached = newestRevision();
     if (reached >= etcdRevision) {

@@ -29,7 +29,10 @@ final class EtcdCopier implements AutoCloseable {
 
   private static final Duration WAIT_FOR_REVISIONS = Duration.ofMillis(200);
 
-  /** The memory may be full only because a member's own snapshot holds on to the history. */
+  /**
+   * How long a full cluster waits before it tries a snapshot. The memory may be full only because a
+   * member's own snapshot holds on to the history.
+   */
   private static final Duration WAIT_FOR_MEMORY = Duration.ofMinutes(1);
 
   /** All revisions of one etcd form one sequence, so the lag needs no epochs. */
@@ -149,7 +152,10 @@ final class EtcdCopier implements AutoCloseable {
     noteCopied();
   }
 
-  /** The watch would repeat the growth, so only a snapshot shows whether etcd has shrunk since. */
+  /**
+   * Refuses to copy while the memory is full, and asks for a snapshot if that lasts. The watch
+   * would repeat the growth, so only a snapshot shows whether etcd has shrunk since.
+   */
   private void requireRoom() throws IOException {
     long sinceNanos = fullSinceNanos.orElseGet(cluster::nanos);
     fullSinceNanos = OptionalLong.empty();

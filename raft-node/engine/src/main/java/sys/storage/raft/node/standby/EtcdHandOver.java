@@ -21,7 +21,7 @@ final class EtcdHandOver {
 
   private static final Duration LOOK = Duration.ofMillis(200);
 
-  /** If the last checks keep failing, etcd's clients must not wait for them forever. */
+  /** How long the last checks may take before the attempt ends, and etcd gets its writes back. */
   private static final Duration TIME_TO_SEAL = Duration.ofSeconds(30);
 
   /** Bounds the pause. A lease with keys needs no lookup, because it had one at its latest put. */
@@ -36,7 +36,10 @@ final class EtcdHandOver {
   private final EtcdShutdown shutdown;
   private final long begunNanos;
 
-  /** Remembered, because etcd may be gone before the end of the attempt is committed. */
+  /**
+   * The reason why this attempt must end. The leader remembers it, because etcd may be gone before
+   * the end of the attempt is committed.
+   */
   private volatile Optional<String> objection = Optional.empty();
 
   EtcdHandOver(
@@ -89,7 +92,10 @@ final class EtcdHandOver {
     return source.sealed() && isOf(cluster.state().lineage()) ? LOOK : Duration.ZERO;
   }
 
-  /** The seal names the version from before the checks, so it holds only for what was checked. */
+  /**
+   * Stops etcd's writes, and seals the copy once it is complete. The seal names the version from
+   * before the checks, so it holds only for what was checked.
+   */
   private void seal(EtcdClient etcd, EtcdSource source) throws IOException, InterruptedException {
     progress.accept("stopping etcd's writes, and taking its last revisions: keep etcd running");
     var unused = copier.head(etcd);
@@ -137,7 +143,10 @@ final class EtcdHandOver {
     }
   }
 
-  /** The alarm does not stop changes of users, and anyone may disarm it. */
+  /**
+   * Checks that etcd has not changed since the seal. The alarm does not stop changes of users, and
+   * a client of etcd may disarm it.
+   */
   private void verify(EtcdClient etcd) throws IOException, InterruptedException {
     try {
       if (copier.head(etcd).revision() != copier.revision()) {

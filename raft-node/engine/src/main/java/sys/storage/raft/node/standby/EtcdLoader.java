@@ -41,7 +41,8 @@ final class EtcdLoader implements AutoCloseable {
   }
 
   /**
-   * Only a snapshot gets past a revision that the cluster cannot hold, once its data is deleted.
+   * Requests a new snapshot. Only a snapshot gets past a revision that the cluster cannot hold,
+   * once its data is deleted.
    */
   void requestAfter(DataTooLarge obstacle) {
     request("etcd had data that this cluster cannot hold");

@@ -52,7 +52,9 @@ public final class EtcdReplicator implements Replicator {
   private volatile Report report = new Report(Copying.DISCONNECTED, "connecting to etcd");
 
   private record Report(String state, String message) {
-    /** The request to stop etcd must not outlive its attempt. */
+    /**
+     * Returns the report for a new role, so that the request to stop etcd ends with its attempt.
+     */
     Report afterRoleChange() {
       return state.equals(Copying.FOLLOWING) ? new Report(state, "checking etcd's alarms") : this;
     }

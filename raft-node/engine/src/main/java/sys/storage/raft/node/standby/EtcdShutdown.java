@@ -15,10 +15,16 @@ import sys.storage.raft.node.standby.EtcdClient.Probe;
 final class EtcdShutdown {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
-  /** A refused connection shows that nothing listens, so a second look is enough. */
+  /**
+   * The wait after refused connections. A refused connection shows that nothing listens, so a
+   * second look is enough.
+   */
   private static final Duration AFTER_REFUSALS = Duration.ofMillis(400);
 
-  /** Many members advertise URLs that cannot be reached from here even while they run. */
+  /**
+   * The wait after an advertised URL has timed out. Many members advertise URLs that cannot be
+   * reached from here even while they run.
+   */
   private static final Duration AFTER_SILENT_MEMBER = Duration.ofSeconds(3);
 
   private static final Duration AFTER_SILENT_ENDPOINT = Duration.ofSeconds(6);
@@ -61,7 +67,10 @@ final class EtcdShutdown {
     return Stream.concat(endpoints.stream(), memberUrls.stream()).distinct().toList();
   }
 
-  /** An advertised URL such as localhost may lead to an unrelated etcd from here. */
+  /**
+   * Whether the answer may come from the followed etcd. An advertised URL such as localhost may
+   * lead to an unrelated etcd from here.
+   */
   private static boolean mayBeEtcd(Probe probe, long clusterId, List<String> endpoints) {
     return probe.outcome() == Probe.Outcome.ANSWERED
         && (endpoints.contains(probe.url()) || probe.clusterId().orElse(clusterId) == clusterId);

@@ -31,10 +31,16 @@ import sys.storage.raft.node.state.read.RangePage;
  */
 record KeyPageComparison(
     int keys, long bytes, List<String> differences, Optional<Key> resumeAfter) {
-  /** The state's lock is free between slices. Four hold up to 2,048 keys, or about 1 MiB. */
+  /**
+   * The number of slices in a page. The state's lock is free between slices. Four hold up to 2,048
+   * keys, or about 1 MiB.
+   */
   private static final int SLICES = 4;
 
-  /** As the start of a range, the lowest key; as its end, no end; as a suffix, the next key. */
+  /**
+   * The zero byte. It means the lowest key at the start of a range, and no limit at its end.
+   * Appended to a key, it gives the next key.
+   */
   private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
   private static final Comparator<ByteString> ORDER =
@@ -102,7 +108,7 @@ record KeyPageComparison(
     return found.lines();
   }
 
-  /** Never shows a value, which may be a secret. */
+  /** Describes how two versions of a key differ. The text omits values, which may be secrets. */
   private static Optional<String> difference(KeyValue ours, KeyValue theirs) {
     String how;
     if (!ours.getValue().equals(theirs.getValue())) {

@@ -31,7 +31,8 @@ final class SwitchAlarms {
    */
   record Found(boolean raised, OptionalLong foreign) {
     /**
-     * Two clusters must not both continue one etcd's revisions, and none those of a damaged etcd.
+     * Refuses the switch if etcd has a CORRUPT alarm that this cluster has not raised. Two clusters
+     * must not both continue one etcd's revisions, and none those of a damaged etcd.
      */
     void requireNoForeignAlarm() throws CopyRefused {
       if (foreign.isPresent()) {

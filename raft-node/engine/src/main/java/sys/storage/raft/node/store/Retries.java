@@ -18,7 +18,10 @@ final class Retries<T> {
   /** A busy leader is asked less often, because each attempt sends the whole request again. */
   private static final long WHILE_OVERLOADED_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  /** All clients wait for a promotion at once, and their attempts must not delay it. */
+  /**
+   * The pause between attempts at a standby. All clients wait for a promotion at once, and their
+   * attempts must not delay it.
+   */
   private static final long WHILE_STANDBY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final Scheduler scheduler;

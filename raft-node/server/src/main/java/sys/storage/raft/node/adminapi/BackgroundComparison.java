@@ -81,7 +81,10 @@ final class BackgroundComparison {
     }
   }
 
-  /** After a switch, etcd's address leads to this cluster, which always equals itself. */
+  /**
+   * Whether the endpoints lead to this cluster. After a switch, etcd's address leads to this
+   * cluster, which always equals itself.
+   */
   private boolean isThisCluster(EtcdClient etcd) throws IOException, InterruptedException {
     return etcd.head().clusterId() == ResponseHeaders.id(cluster);
   }

@@ -51,7 +51,7 @@ public final class RootAccount {
     this.store = store;
   }
 
-  /** Never blocks. */
+  /** Returns the state of authentication, without blocking. */
   public NodeStatus.Auth status() {
     PermissionChecker rights = state.rights();
     Accounts accounts = rights.accounts();

@@ -21,7 +21,7 @@ import sys.storage.raft.node.tls.StandbyClientTls;
 final class EtcdAccessOptions {
   private static final String PASSWORD_VARIABLE = "ETCDCTL_PASSWORD";
 
-  /** The members accept admin requests of 64 KiB. */
+  /** The size of the largest file, which must fit into an admin request of 64 KiB. */
   private static final int MOST_FILE_BYTES = 48 << 10;
 
   @Option(
@@ -146,7 +146,10 @@ final class EtcdAccessOptions {
                     "--user needs a password: pass --password-file, or set " + PASSWORD_VARIABLE));
   }
 
-  /** The image has no tar, so {@code kubectl cp} cannot bring files to a command in a pod. */
+  /**
+   * Reads certificates from a file, or takes them as text. The image has no tar, so {@code kubectl
+   * cp} cannot bring files to a command in a pod.
+   */
   private String certificates(String fileOrText) {
     return fileOrText.contains("-----BEGIN CERTIFICATE") ? fileOrText : read(fileOrText);
   }

@@ -158,7 +158,10 @@ public final class EtcdMoveCommand implements Runnable {
       },
       exitCodeList = {"0:equal", "1:could not compare", "2:invalid arguments", "4:different"})
   static final class Compare extends Subcommand {
-    /** A JVM that fails exits with 1 or 3, which must not be taken for a verdict. */
+    /**
+     * The exit code for stores that differ. A JVM that fails exits with 1 or 3, which must not be
+     * taken for a verdict.
+     */
     private static final int DIFFERENT = 4;
 
     @Mixin private EtcdAccessOptions etcd = new EtcdAccessOptions();

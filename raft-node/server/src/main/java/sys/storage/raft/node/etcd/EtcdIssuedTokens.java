@@ -24,7 +24,7 @@ import sys.storage.raft.node.state.read.ReadableRights;
  * of resources. After {@code UNAVAILABLE}, it starts again with a login.
  */
 final class EtcdIssuedTokens implements ServerInterceptor {
-  /** etcd's simple tokens, and JWTs. Our own tokens contain no dot. */
+  /** Matches etcd's simple tokens, and JWTs. This store's own tokens contain no dot. */
   private static final Pattern OF_ETCD = Pattern.compile("[A-Za-z]{16}\\.\\d+|eyJ[^.]*\\..+");
 
   /**
@@ -35,13 +35,19 @@ final class EtcdIssuedTokens implements ServerInterceptor {
 
   private static final int MAX_TOKENS = 4_096;
 
-  /** Go's client would hide the code of an error that has one of etcd's own texts. */
+  /**
+   * The answer that makes a client log in again. Go's client would hide the code of an error that
+   * has one of etcd's own texts.
+   */
   private static final Status LOG_IN_AGAIN =
       Status.UNAVAILABLE.withDescription("etcdserver: etcd has issued this token: log in again");
 
   private final ReadableRights state;
 
-  /** By the token's hash code, because a client chooses the length of its token. */
+  /**
+   * The time at which each token was first seen. The key is the token's hash code, because a client
+   * chooses the length of its token.
+   */
   private final Map<Integer, Long> firstSeenNanos =
       CacheBuilder.newBuilder().maximumSize(MAX_TOKENS).<Integer, Long>build().asMap();
 
@@ -73,7 +79,10 @@ final class EtcdIssuedTokens implements ServerInterceptor {
     return now - firstSeenNanos.computeIfAbsent(token.hashCode(), _ -> now) < PATIENCE_NANOS;
   }
 
-  /** All clients log in at once after a switch, and may overflow the queue for bcrypt. */
+  /**
+   * Makes a client repeat a login that was refused for overload. All clients log in at once after a
+   * switch, and may overflow the queue for bcrypt.
+   */
   private static <Q, A> ServerCall<Q, A> retriedIfOverloaded(ServerCall<Q, A> login) {
     return new SimpleForwardingServerCall<>(login) {
       @Override

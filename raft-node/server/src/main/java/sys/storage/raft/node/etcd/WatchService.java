@@ -60,7 +60,10 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
     return stream;
   }
 
-  /** A notification is late by up to one tick. etcd also adds up to a tenth of the interval. */
+  /**
+   * Returns the interval between ticks. A notification is late by up to one tick. etcd also adds up
+   * to a tenth of the interval.
+   */
   long tickMillis() {
     return Math.min(progressInterval.toMillis() / 10, 1_000);
   }

@@ -29,7 +29,10 @@ final class CallFailure extends IOException {
     this.description = Objects.requireNonNullElse(status.getDescription(), code.name());
   }
 
-  /** etcd's errors share their codes, so only the text identifies one. */
+  /**
+   * Whether the error has this text. etcd's errors share their codes, so only the text identifies
+   * one.
+   */
   boolean says(String text) {
     return description.contains(text);
   }

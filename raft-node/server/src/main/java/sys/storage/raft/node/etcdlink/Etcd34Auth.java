@@ -30,14 +30,14 @@ final class Etcd34Auth implements AutoCloseable {
   private final SSLContext tls;
   private Optional<HttpClient> http = Optional.empty();
 
-  /** Once the metric has been seen, its absence is a failure and not a property of this etcd. */
+  /** Whether etcd has shown the metric before. If so, its absence is a failure. */
   private volatile boolean hasMetric;
 
   Etcd34Auth(SSLContext tls) {
     this.tls = tls;
   }
 
-  /** The member must have caught up. */
+  /** Reads the state of authentication from a member of etcd, which must have caught up. */
   EtcdClient.AuthState read(EtcdConnection connection) throws IOException, InterruptedException {
     OptionalLong revision = revision(connection);
     // This comes last, so that an etcd that has just stopped does not pass for one without metrics.

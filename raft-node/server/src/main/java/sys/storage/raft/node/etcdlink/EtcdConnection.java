@@ -30,7 +30,10 @@ final class EtcdConnection implements AutoCloseable {
   /** Makes a member without a leader fail a call at once, and end its streams. */
   private static final Metadata.Key<String> HAS_LEADER = key("hasleader");
 
-  /** etcd builds a large answer completely before it sends the first byte. */
+  /**
+   * A large answer may take this many times as long to begin. etcd builds a large answer completely
+   * before it sends the first byte.
+   */
   private static final int LARGE_ANSWER_FACTOR = 6;
 
   private final String url;

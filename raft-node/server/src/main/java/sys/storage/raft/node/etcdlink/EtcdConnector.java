@@ -29,7 +29,7 @@ final class EtcdConnector {
   private final Duration silence;
   private final Set<ManagedChannel> open = ConcurrentHashMap.newKeySet();
 
-  /** Empty before the first login, and an empty text if etcd needs none. */
+  /** The login token. It is absent before the first login, and an empty text if etcd needs none. */
   private volatile Optional<String> token = Optional.empty();
 
   EtcdConnector(PrimaryAccess access, Duration silence) throws IOException {

@@ -16,7 +16,7 @@ import sys.storage.raft.client.admin.PromotionMode;
 public final class AccessVersions {
   private static final String FORCED = "-forced";
 
-  /** The digest covers a password, so it must be slow to guess. */
+  /** The rounds of hashing. The digest covers a password, so it must be slow to guess. */
   private static final int ITERATIONS = 50_000;
 
   private static final int BITS = 64;

@@ -11,7 +11,10 @@ import sys.storage.raft.node.voters.Steps.NotYet;
 final class CopyProgress {
   private static final Duration LINE_INTERVAL = Duration.ofSeconds(2);
 
-  /** A refusal may date from before the command's own change. */
+  /**
+   * How long a refusal must last to end the command. A refusal may date from before the command's
+   * own change.
+   */
   private static final Duration REFUSAL_PATIENCE = Duration.ofSeconds(5);
 
   private final LongSupplier nanos;

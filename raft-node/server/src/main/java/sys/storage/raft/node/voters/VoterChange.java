@@ -245,7 +245,10 @@ public final class VoterChange {
       progress.accept("CatchUp: " + names(joining));
     }
 
-    /** A voter without the access would stop the copy of an etcd by winning an election. */
+    /**
+     * Gives joining voters the access to etcd. A voter without the access would stop the copy of an
+     * etcd by winning an election.
+     */
     private void shareAccessToEtcd(List<Member> joining) throws Failure, NotYet {
       StandbyStatus standby = leader.standby().orElse(StandbyStatus.ORDINARY);
       if (standby.accessVersion().isPresent()

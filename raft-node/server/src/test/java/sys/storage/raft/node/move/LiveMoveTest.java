@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code make test-move ETCD_BIN=FILE} runs this. */
+/** Moves a store from a real etcd and back. Run it with {@code make test-move ETCD_BIN=FILE}. */
 @Tag("etcd")
 class LiveMoveTest {
   static LongStream seeds() {

@@ -38,7 +38,10 @@ class EtcdCalls implements EtcdClient {
     T get() throws IOException;
   }
 
-  /** A step makes many calls, so each one must fail less often than a proposal does. */
+  /**
+   * Makes a call that may fail. A step makes many calls, so each one must fail less often than a
+   * proposal does.
+   */
   private <T> T ask(Answer<T> answer) throws IOException {
     if (!etcd.running || etcd.endpointMoved || (world.fails() && world.draws().chance(0.2))) {
       throw new IOException("etcd does not answer");

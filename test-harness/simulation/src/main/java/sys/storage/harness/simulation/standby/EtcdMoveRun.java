@@ -32,7 +32,7 @@ public final class EtcdMoveRun {
   private static final int SETTLING_STEPS = 1_000;
   private static final int STEP_MILLIS = 200;
 
-  /** Enough for a leader without faults to notice a change. */
+  /** The number of steps in which a leader without faults notices a change. */
   private static final int STEPS_TO_NOTICE = 3;
 
   private static final int STEPS_TO_SEAL = 30;
@@ -42,7 +42,7 @@ public final class EtcdMoveRun {
   private final ModelEtcd etcd;
   private final EtcdCopy cluster;
 
-  /** The first is the leader, and the second a deposed one. */
+  /** The first member is the leader, and the second is a deposed leader. */
   private final List<EtcdFollower> members = new ArrayList<>();
 
   public EtcdMoveRun(long seed) {
@@ -74,7 +74,7 @@ public final class EtcdMoveRun {
     }
   }
 
-  /** These events cannot happen inside a member's call. */
+  /** Plays a random event, including those that cannot happen inside a member's call. */
   private void step() {
     switch (draws.below(100)) {
       case 0, 1 -> draws.pick(members).restart();
@@ -84,7 +84,10 @@ public final class EtcdMoveRun {
     }
   }
 
-  /** Nobody can notice a change in the last moment before a shutdown, so the leader gets a look. */
+  /**
+   * Changes etcd, and gives the leader time to notice. No leader could notice a change in the last
+   * moment before etcd's shutdown.
+   */
   private void interfere(Runnable change) {
     world.endFaults();
     if (etcd.running && !etcd.endpointMoved && !cluster.isPrimary()) {

@@ -29,7 +29,7 @@ import sys.storage.raft.node.state.standby.DataTooLarge;
 final class ModelEtcd {
   private static final int KEYS = 8;
 
-  /** Few IDs, so that a revoked one is soon granted again with another TTL. */
+  /** The number of lease IDs. It is small, so that a revoked ID soon returns with another TTL. */
   private static final int LEASE_IDS = 4;
 
   private static final String LONG_KEY = "k".repeat(Key.MAX_BYTES + 1);

@@ -41,7 +41,10 @@ public final class PermissionChecker {
 
   private final boolean authRequired;
 
-  /** Always the same object, because streams detect a change of the accounts by identity. */
+  /**
+   * Supplies the variant of this checker that requires authentication. It is always the same
+   * object, because streams detect a change of the accounts by identity.
+   */
   private final Supplier<PermissionChecker> requiringAuth;
 
   /** Computed once, because the state publishes its hash after each entry. */

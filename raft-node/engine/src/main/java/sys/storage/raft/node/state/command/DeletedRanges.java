@@ -19,7 +19,7 @@ final class DeletedRanges {
   /** The exclusive end of each range by its start. No range contains another. */
   private final NavigableMap<ByteString, ByteString> ends = new TreeMap<>(ORDER);
 
-  /** As in etcd's check, an open-ended deletion covers no key. */
+  /** Adds the range of a deletion. An open-ended deletion covers no key, as in etcd's check. */
   void add(DeleteRangeRequest deletion) {
     ByteString key = deletion.getKey();
     add(key, deletion.getRangeEnd().isEmpty() ? key.concat(ZERO) : deletion.getRangeEnd());

@@ -206,7 +206,10 @@ public final class EntryExecutor implements AutoCloseable {
     };
   }
 
-  /** Starts the epoch after etcd's. An etcd knows no hand-over, so nobody is left to be fenced. */
+  /**
+   * Starts the epoch after etcd's. An etcd knows no hand-over, so no former primary has to be
+   * fenced.
+   */
   private Lineage takeOverFromEtcd(UUID epoch, long revision, Entry entry) {
     boolean lossless = lineage.isSealed();
     if (!lossless) {
