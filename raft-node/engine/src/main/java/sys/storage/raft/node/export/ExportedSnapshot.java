@@ -33,9 +33,9 @@ public final class ExportedSnapshot implements Closeable {
   }
 
   /**
-   * Takes over the ownership of a file. Reads the whole file if it has a secret.
+   * Takes over the ownership of a file. If the file is damaged, the exported checksum is wrong too.
    *
-   * @throws IOException when the file is damaged
+   * @throws IOException when the file cannot be read
    */
   public static ExportedSnapshot of(OpenSnapshotFile file, boolean confirmed) throws IOException {
     try {
@@ -50,29 +50,33 @@ public final class ExportedSnapshot implements Closeable {
     if (!SnapshotBodyStart.hasSecret(file.read(file.bodyAt(), SnapshotBodyStart.BYTES))) {
       return List.of();
     }
-    var zeros =
-        new Patch(
-            file.bodyAt() + SnapshotBodyStart.BYTES,
-            ByteString.copyFrom(new byte[ClusterSecret.BYTES]));
-    long covered = file.metadata().sizeBytes() - Integer.BYTES;
-    var stored = new CRC32C();
-    var exported = new CRC32C();
-    for (long at = 0; at < covered; at += PART_BYTES) {
-      byte[] part = file.read(at, (int) Math.min(PART_BYTES, covered - at));
-      stored.update(part);
-      apply(zeros, at, ByteBuffer.wrap(part));
-      exported.update(part);
+    long secretAt = file.bodyAt() + SnapshotBodyStart.BYTES;
+    long checksumAt = file.metadata().sizeBytes() - Integer.BYTES;
+    byte[] secret = file.read(secretAt, ClusterSecret.BYTES);
+    ByteBuffer checksum = ByteBuffer.wrap(file.read(checksumAt, Integer.BYTES));
+    if (checksum.remaining() < Integer.BYTES) {
+      throw new IOException("the member's snapshot file is damaged: its end is missing");
     }
-    // The new checksum must not hide damage that the member's disk has caused.
-    if (!checksum(stored).equals(ByteString.copyFrom(file.read(covered, Integer.BYTES)))) {
-      throw new IOException("the member's snapshot file is damaged: its checksum is wrong");
-    }
-    return List.of(zeros, new Patch(covered, checksum(exported)));
+    // A CRC is linear: how it changes depends only on the changed bytes and on their distance from
+    // the end. So the file need not be read, and the new checksum cannot hide any damage.
+    var zeros = new byte[ClusterSecret.BYTES];
+    long following = checksumAt - secretAt - ClusterSecret.BYTES;
+    checksum.putInt(
+        0,
+        checksum.getInt(0) ^ paddedChecksum(secret, following) ^ paddedChecksum(zeros, following));
+    return List.of(
+        new Patch(secretAt, ByteString.copyFrom(zeros)),
+        new Patch(checksumAt, ByteString.copyFrom(checksum)));
   }
 
-  private static ByteString checksum(CRC32C crc) {
-    return ByteString.copyFrom(
-        ByteBuffer.allocate(Integer.BYTES).putInt((int) crc.getValue()).flip());
+  private static int paddedChecksum(byte[] start, long zeroBytes) {
+    var crc = new CRC32C();
+    crc.update(start);
+    var zeros = new byte[PART_BYTES];
+    for (long left = zeroBytes; left > 0; left -= PART_BYTES) {
+      crc.update(zeros, 0, (int) Math.min(PART_BYTES, left));
+    }
+    return (int) crc.getValue();
   }
 
   private static void apply(Patch patch, long offset, ByteBuffer part) {

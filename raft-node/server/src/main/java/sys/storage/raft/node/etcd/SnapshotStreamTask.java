@@ -18,7 +18,8 @@ import sys.storage.raft.node.store.Store;
 /** Saves a snapshot and streams it to the client, no faster than the client reads it. */
 final class SnapshotStreamTask implements BlockingCallRunner.Work {
 
-  private static final int CHUNK_BYTES = 64 << 10;
+  /** Leaves room for the other fields. A message above 64 KiB needs a third, tiny socket write. */
+  private static final int CHUNK_BYTES = (64 << 10) - 128;
 
   private final MemberView member;
   private final Store store;
