@@ -13,6 +13,7 @@ import sys.storage.harness.lab.cluster.Members;
 import sys.storage.harness.lab.cluster.StepFailed;
 import sys.storage.harness.lab.compare.LargeStores;
 import sys.storage.harness.lab.compare.NewClusters;
+import sys.storage.harness.lab.compare.RealControlPlane;
 import sys.storage.harness.lab.compare.Rivals;
 import sys.storage.harness.lab.compare.StorePairs;
 import sys.storage.harness.lab.laboratory.Laboratory;
@@ -55,9 +56,12 @@ public final class Bench {
         options.parts().contains(Part.WORKLOADS)
             ? Optional.of(new StorePairs(projectRoot, stores))
             : Optional.empty();
+    if (options.parts().contains(Part.CONTROL_PLANE)) {
+      RealControlPlane.requirePrograms();
+    }
     this.newClusters =
-        options.parts().contains(Part.ORDINARY)
-            ? Optional.of(new NewClusters(projectRoot, stores))
+        options.parts().contains(Part.ORDINARY) || options.parts().contains(Part.CONTROL_PLANE)
+            ? Optional.of(new NewClusters(projectRoot, stores, options.stores()))
             : Optional.empty();
     this.largeStores =
         options.parts().contains(Part.LARGE)
@@ -78,16 +82,23 @@ public final class Bench {
     var environment = Environment.of(projectRoot);
     terminal.line(
         terminal.paint(Ink.STRONG, "RaftCluster bench")
-            + ": three members and their clients on %d processors"
-                .formatted(environment.processors()));
+            + ": %s and the clients on %d processors"
+                .formatted(
+                    options.single() ? "one member" : "three members", environment.processors()));
     var results = new Results(options.directory(), environment, options.quick());
     if (pairs.isPresent()) {
       begin(Part.WORKLOADS);
       new Workloads(pairs.get(), terminal, results, options).run();
     }
-    if (newClusters.isPresent()) {
+    if (options.parts().contains(Part.ORDINARY)) {
       begin(Part.ORDINARY);
-      new Ordinary(newClusters.get(), terminal, results).run(options);
+      new SideBySide(Part.ORDINARY, terminal, results)
+          .run(options, newClusters.orElseThrow()::underLightLoad);
+    }
+    if (options.parts().contains(Part.CONTROL_PLANE)) {
+      begin(Part.CONTROL_PLANE);
+      new SideBySide(Part.CONTROL_PLANE, terminal, results)
+          .run(options, newClusters.orElseThrow()::underControlPlane);
     }
     if (largeStores.isPresent()) {
       begin(Part.LARGE);
@@ -98,7 +109,8 @@ public final class Bench {
       new Comparison(rivals.get(), terminal, results).run(options);
     }
     List<Part> parts = new ArrayList<>(options.parts());
-    parts.removeAll(List.of(Part.WORKLOADS, Part.COMPARE, Part.ORDINARY, Part.LARGE));
+    parts.removeAll(
+        List.of(Part.WORKLOADS, Part.COMPARE, Part.ORDINARY, Part.CONTROL_PLANE, Part.LARGE));
     if (!parts.isEmpty()) {
       laboratory.start(_ -> {});
     }
@@ -143,7 +155,7 @@ public final class Bench {
               new Snapshots(laboratory, cluster, members, terminal, results).run(options);
           case BACKUP -> new Backups(laboratory, members, terminal, results).run(options);
           case SCALE -> new Scale(cluster, members, terminal, results, options).run();
-          case WORKLOADS, ORDINARY, LARGE, COMPARE, REPLICAS, STANDBY ->
+          case WORKLOADS, ORDINARY, CONTROL_PLANE, LARGE, COMPARE, REPLICAS, STANDBY ->
               throw new IllegalArgumentException(part + " does not use this cluster");
         }
       }

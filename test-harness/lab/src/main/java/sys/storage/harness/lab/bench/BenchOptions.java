@@ -19,7 +19,8 @@ import sys.storage.harness.lab.compare.LargeStores;
  * @param delay the round-trip time between a primary and its standby
  * @param switches how often the primary role moves to the standby and back
  * @param megabytes the size of the values in the large benchmark
- * @param stores the stores that the large benchmark measures, in order
+ * @param stores the stores that the ordinary, control-plane and large benchmarks measure
+ * @param single whether the large benchmark only loads one member and saves its snapshot
  */
 public record BenchOptions(
     Path resource,
@@ -31,12 +32,14 @@ public record BenchOptions(
     Duration delay,
     int switches,
     int megabytes,
-    List<LargeStores.Kind> stores) {
+    List<LargeStores.Kind> stores,
+    boolean single) {
 
   /** A benchmark that can be run on its own. */
   public enum Part {
     WORKLOADS,
     ORDINARY,
+    CONTROL_PLANE,
     LARGE,
     STEADY_STATE,
     FAILOVER,

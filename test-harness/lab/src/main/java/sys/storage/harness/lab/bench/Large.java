@@ -58,7 +58,8 @@ final class Large {
   void run() throws IOException, InterruptedException {
     try {
       for (Kind kind : options.stores()) {
-        try (HttpStore store = stores.start(kind, options.megabytes())) {
+        try (HttpStore store =
+            stores.start(kind, options.megabytes(), options.single() ? 1 : HttpStore.MEMBERS)) {
           measure(store, (row, value) -> report(kind, store.name(), row, value));
         }
       }
@@ -98,7 +99,14 @@ final class Large {
       throws InterruptedException {
     Duration length = Duration.ofSeconds(options.quick() ? 15 : 90);
     var use = new LargeUse(store, load, figures);
+    terminal.progress("    loading …");
     use.fill();
+    if (options.single()) {
+      use.memory();
+      terminal.progress("    waiting for the snapshot …");
+      use.saveSnapshot(terminal::progress);
+      return;
+    }
     use.warmUp();
     if (store instanceof RaftStore ours) {
       var snapshots = new LargeSnapshots(ours, load, figures);

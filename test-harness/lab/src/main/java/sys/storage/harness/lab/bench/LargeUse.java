@@ -2,7 +2,9 @@ package sys.storage.harness.lab.bench;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.ObjDoubleConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -12,6 +14,7 @@ import sys.storage.harness.lab.compare.EtcdMembers;
 import sys.storage.harness.lab.compare.HttpStore;
 import sys.storage.harness.lab.laboratory.BackgroundProcess;
 import sys.storage.harness.lab.laboratory.Waiting;
+import sys.storage.raft.etcd.api.SnapshotResponse;
 
 /** The measurements with a large data set that are the same for both stores. */
 final class LargeUse {
@@ -66,11 +69,34 @@ final class LargeUse {
         LargeRow.COMPACTED,
         (double)
             IntStream.range(0, size).filter(it -> load.member(it).hasCompacted(revision)).count());
-    figures.accept(
-        LargeRow.ANONYMOUS_MEMORY,
-        members.processes().stream().mapToLong(LinuxCounters::anonymousMemory).max().orElseThrow()
-            / 1e6);
-    figures.accept(LargeRow.MEMORY, members.residentBytes() / 1e6);
+    memory();
+  }
+
+  void memory() {
+    store
+        .members()
+        .privateBytes()
+        .ifPresent(it -> figures.accept(LargeRow.ANONYMOUS_MEMORY, it / 1e6));
+    figures.accept(LargeRow.MEMORY, store.members().residentBytes() / 1e6);
+  }
+
+  /** Makes the call of {@code etcdctl snapshot save}, but does not write the bytes to a disk. */
+  void saveSnapshot(Consumer<String> progress) {
+    long processor = store.members().processorNanos();
+    long start = System.nanoTime();
+    Iterator<SnapshotResponse> parts = load.member(0).snapshot(LIMIT);
+    long bytes = parts.next().getBlob().size();
+    long first = System.nanoTime();
+    figures.accept(LargeRow.SAVE_WAIT, (first - start) / 1e9);
+    for (int part = 0; parts.hasNext(); part++) {
+      bytes += parts.next().getBlob().size();
+      if (part % 1_000 == 0) {
+        progress.accept("    %,d MB received …".formatted(bytes / 1_000_000));
+      }
+    }
+    figures.accept(LargeRow.SAVE_TRANSFER, (System.nanoTime() - first) / 1e9);
+    figures.accept(LargeRow.SAVE_SIZE, bytes / 1e6);
+    figures.accept(LargeRow.SAVE_CPU, (store.members().processorNanos() - processor) / 1e9);
   }
 
   /** Reports medians, because the client's first requests of each kind run uncompiled code. */

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import sys.storage.harness.lab.laboratory.BackgroundProcess;
 import sys.storage.harness.lab.laboratory.LaboratoryException;
 
-/** Reads what Linux counts about disk writes and memory. All values are in bytes. */
+/** Reads what Linux counts about disk writes. All values are in bytes. */
 final class LinuxCounters {
 
   private LinuxCounters() {}
@@ -19,10 +19,6 @@ final class LinuxCounters {
   /** Returns what all disks have received, including the journals of their file systems. */
   static long writtenByMachine() {
     return read("vmstat", "pgpgout ") * 1024;
-  }
-
-  static long anonymousMemory(BackgroundProcess process) {
-    return read(process.pid() + "/status", "RssAnon:") * 1024;
   }
 
   private static long read(String name, String label) {

@@ -14,6 +14,8 @@ import sys.storage.raft.etcd.api.KeyValue;
 import sys.storage.raft.etcd.api.MaintenanceGrpc;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeResponse;
+import sys.storage.raft.etcd.api.SnapshotRequest;
+import sys.storage.raft.etcd.api.SnapshotResponse;
 import sys.storage.raft.etcd.api.StatusRequest;
 import sys.storage.raft.etcd.api.StatusResponse;
 
@@ -95,6 +97,10 @@ final class MemberClient implements AutoCloseable {
       }
       return true;
     }
+  }
+
+  Iterator<SnapshotResponse> snapshot(Duration limit) {
+    return maintenance().withDeadlineAfter(limit).snapshot(SnapshotRequest.getDefaultInstance());
   }
 
   long count() {

@@ -17,16 +17,25 @@ public final class ResidentMemory {
   /** Returns the size in bytes, or empty if there is no such process. Uses /proc, or else ps. */
   public static OptionalLong bytesOf(long pid) {
     try {
-      return Files.isDirectory(PROC.resolve("self")) ? fromProc(pid) : fromPs(pid);
+      return Files.isDirectory(PROC.resolve("self")) ? fromProc(pid, "VmRSS:") : fromPs(pid);
     } catch (IOException e) {
       return OptionalLong.empty(); // The process has exited in the meantime.
     }
   }
 
-  private static OptionalLong fromProc(long pid) throws IOException {
+  /** Returns the bytes that no file backs, or empty without such a process or without /proc. */
+  public static OptionalLong privateBytesOf(long pid) {
+    try {
+      return fromProc(pid, "RssAnon:");
+    } catch (IOException e) {
+      return OptionalLong.empty();
+    }
+  }
+
+  private static OptionalLong fromProc(long pid, String label) throws IOException {
     // Files.lines would throw UncheckedIOException if the process exited during the read.
     return Files.readAllLines(PROC.resolve(pid + "/status")).stream()
-        .filter(line -> line.startsWith("VmRSS:"))
+        .filter(line -> line.startsWith(label))
         .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024)
         .findFirst();
   }

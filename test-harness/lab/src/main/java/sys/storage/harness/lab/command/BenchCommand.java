@@ -50,6 +50,11 @@ import sys.storage.harness.lab.terminal.Terminal;
       "'ordinary' compares with etcd on new clusters under light load, which is what users see"
           + " first. 'compare' compares peak write and read throughput with etcd. Both need etcd"
           + " (or ETCD_BIN); 'compare' also needs h2load.",
+      "'control-plane' compares with etcd under a real Kubernetes control plane, over TLS."
+          + " Simulated kubelets run 3,000 pods on 300 Kubernetes nodes. A run takes over four"
+          + " minutes per store. It needs etcd 3.6 or later (or ETCD_BIN), and KUBE_BIN_DIR: a"
+          + " directory with kube-apiserver, kube-controller-manager and kube-scheduler.",
+      "'ordinary' and 'control-plane' measure another release if NODE_BIN names its bin/raft-node.",
       "'large' compares with etcd on gigabytes of data under a light load: disk writes, latency,"
           + " lists, restarts and memory. It also measures a snapshot cycle, and scales 3 -> 5 -> 3."
           + " It runs once, and needs Linux and etcd (or ETCD_BIN).",
@@ -69,8 +74,8 @@ final class BenchCommand implements Callable<Integer> {
       arity = "0..*",
       description =
           "Benchmarks to run: ${COMPLETION-CANDIDATES}. Default: all except large, scale, backup,"
-              + " replicas and standby. By default, workloads, ordinary and compare run only if"
-              + " their programs are installed and --quick is not set.")
+              + " control-plane, replicas and standby. By default, workloads, ordinary and compare"
+              + " run only if their programs are installed and --quick is not set.")
   private List<Part> parts = List.of();
 
   @Option(
@@ -128,6 +133,13 @@ final class BenchCommand implements Callable<Integer> {
               + " needs about eight times as much memory.")
   private Optional<Integer> megabytes = Optional.empty();
 
+  @Option(
+      names = "--single",
+      description =
+          "Makes the large benchmark only load one member, and save its snapshot through the etcd"
+              + " API. The machine then needs twice the data in memory, and four times on disk.")
+  private boolean single;
+
   // etcd's run is the shorter one. In this order, the machine's speed has less time to change
   // between the steps that are compared.
   @Option(
@@ -136,7 +148,8 @@ final class BenchCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "etcd,raftcluster",
       description =
-          "Stores that the large benchmark measures, in order (default: ${DEFAULT-VALUE}).")
+          "Stores that ordinary, control-plane and large measure. Only large follows their order"
+              + " (default: ${DEFAULT-VALUE}).")
   private List<LargeStores.Kind> stores = new ArrayList<>();
 
   @Option(
@@ -161,6 +174,11 @@ final class BenchCommand implements Callable<Integer> {
     within("--megabytes", megabytes.orElse(1), MOST_MEGABYTES);
     within("--switches", switches.orElse(1), 100);
     within("--delay in ms", (int) delay.toMillis(), 1_000);
+    if (single && !parts.equals(List.of(Part.LARGE))) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--single belongs to one benchmark: run bin/lab bench large --single");
+    }
     var terminal = Terminal.standardOutput();
     try (Laboratory laboratory = place.laboratory(".lab-bench");
         DirectoryLock _ = laboratory.home().lock()) {
@@ -190,7 +208,8 @@ final class BenchCommand implements Callable<Integer> {
             delay,
             switches.orElse(quick ? 2 : 10),
             megabytes.orElse(quick ? 100 : 2_000),
-            stores.stream().distinct().toList());
+            stores.stream().distinct().toList(),
+            single);
     var bench = new Bench(laboratory, Place.root(), terminal, options);
     try (Interruption _ = Interruption.during(terminal, bench::stop)) {
       bench.run();
@@ -232,7 +251,7 @@ final class BenchCommand implements Callable<Integer> {
     return Stream.of(Part.values())
         .filter(part -> workloads || part != Part.WORKLOADS)
         .filter(part -> part != Part.LARGE && part != Part.SCALE && part != Part.BACKUP)
-        .filter(part -> part != Part.REPLICAS && part != Part.STANDBY)
+        .filter(part -> part != Part.REPLICAS && part != Part.STANDBY && part != Part.CONTROL_PLANE)
         .filter(part -> compares || (part != Part.ORDINARY && part != Part.COMPARE))
         .toList();
   }

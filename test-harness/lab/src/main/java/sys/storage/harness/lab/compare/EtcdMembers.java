@@ -1,7 +1,9 @@
 package sys.storage.harness.lab.compare;
 
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import sys.storage.harness.lab.cluster.ResidentMemory;
 import sys.storage.harness.lab.laboratory.BackgroundProcess;
 
@@ -26,5 +28,24 @@ public record EtcdMembers(
         .flatMapToLong(process -> ResidentMemory.bytesOf(process.pid()).stream())
         .max()
         .orElse(0);
+  }
+
+  /** Returns the highest private memory of any member. Only Linux reports it. */
+  public OptionalLong privateBytes() {
+    return processes.stream()
+        .flatMapToLong(process -> ResidentMemory.privateBytesOf(process.pid()).stream())
+        .max();
+  }
+
+  List<Figure> memory(String when) {
+    var figures = new ArrayList<Figure>();
+    figures.add(
+        new Figure(store, when + ", resident memory of a member", "MB", residentBytes() / 1e6));
+    privateBytes()
+        .ifPresent(
+            it ->
+                figures.add(
+                    new Figure(store, when + ", private memory of a member", "MB", it / 1e6)));
+    return figures;
   }
 }

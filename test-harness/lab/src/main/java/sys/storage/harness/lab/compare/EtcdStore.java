@@ -36,7 +36,6 @@ import sys.storage.raft.etcd.api.RangeRequest;
 /** An etcd cluster with default settings, accessed through gRPC, which is its native protocol. */
 final class EtcdStore implements HttpStore {
 
-  private static final int MEMBERS = 3;
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private record Member(BackgroundProcess process, URI client, List<String> command) {}
@@ -65,15 +64,15 @@ final class EtcdStore implements HttpStore {
   }
 
   @Override
-  public void start() throws IOException {
+  public void start(int size) throws IOException {
     home.create();
-    List<Integer> ports = IntStream.range(0, 2 * MEMBERS).mapToObj(_ -> FreePorts.next()).toList();
-    List<String> peers = ports.subList(MEMBERS, 2 * MEMBERS).stream().map(this::address).toList();
+    List<Integer> ports = IntStream.range(0, 2 * size).mapToObj(_ -> FreePorts.next()).toList();
+    List<String> peers = ports.subList(size, 2 * size).stream().map(this::address).toList();
     String cluster =
-        IntStream.range(0, MEMBERS)
+        IntStream.range(0, size)
             .mapToObj(number -> name(number) + "=" + peers.get(number))
             .collect(Collectors.joining(","));
-    for (int number = 0; number < MEMBERS; number++) {
+    for (int number = 0; number < size; number++) {
       members.add(start(number, address(ports.get(number)), peers.get(number), cluster));
     }
     for (Member member : members) {

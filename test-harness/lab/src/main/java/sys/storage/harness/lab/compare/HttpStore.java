@@ -8,6 +8,8 @@ import sys.storage.harness.lab.laboratory.BackgroundProcess;
 /** A store that {@link H2load} can use. */
 public interface HttpStore extends Store {
 
+  int MEMBERS = 3;
+
   /** Returns the request body, which is empty for a request without one. */
   byte[] body(Access access);
 
@@ -18,8 +20,13 @@ public interface HttpStore extends Store {
    */
   List<String> request(Access access, Path body);
 
-  /** Starts the members, and returns once a leader is elected. */
-  void start() throws IOException;
+  /** Starts three members, and returns once a leader is elected. */
+  default void start() throws IOException {
+    start(MEMBERS);
+  }
+
+  /** Starts a cluster of at most {@link #MEMBERS} members. */
+  void start(int size) throws IOException;
 
   EtcdMembers members();
 

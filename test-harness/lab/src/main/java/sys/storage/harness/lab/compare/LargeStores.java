@@ -44,9 +44,9 @@ public final class LargeStores implements AutoCloseable {
   }
 
   /** Returns a running cluster, which the caller closes before it starts the next one. */
-  public HttpStore start(Kind kind, int megabytes) throws IOException {
+  public HttpStore start(Kind kind, int megabytes, int members) throws IOException {
     HttpStore store = create(kind, megabytes);
-    store.start();
+    store.start(members);
     return store;
   }
 

@@ -7,16 +7,26 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import sys.storage.harness.lab.laboratory.BackgroundProcess;
 import sys.storage.harness.lab.laboratory.LaboratoryException;
+import sys.storage.harness.lab.laboratory.LoopbackCertificate;
 
 /** Reads the Prometheus metrics that members export at {@code /metrics}. */
 public final class Metrics implements AutoCloseable {
 
   private static final Duration LIMIT = Duration.ofSeconds(10);
 
-  private final HttpClient http = HttpClient.newHttpClient();
+  private final HttpClient http;
+
+  public Metrics() {
+    this(Optional.empty());
+  }
+
+  Metrics(Optional<LoopbackCertificate> certificate) {
+    this.http = LoopbackCertificate.httpClient(certificate);
+  }
 
   /**
    * Returns the current value of a metric.
@@ -30,16 +40,29 @@ public final class Metrics implements AutoCloseable {
 
   /** Returns the values of one scrape, by name. */
   ToDoubleFunction<String> read(URI member) {
+    String page = page(member);
+    return name ->
+        page.lines()
+            .filter(line -> line.startsWith(name + " "))
+            .map(line -> Double.parseDouble(line.substring(name.length() + 1)))
+            .findFirst()
+            .orElseThrow(
+                () -> new LaboratoryException(member + " does not export the metric " + name));
+  }
+
+  /** Adds up all series of a metric that have a label, such as {@code grpc_method="Txn"}. */
+  static double sum(String pages, String name, String label) {
+    return pages
+        .lines()
+        .filter(line -> line.startsWith(name + "{") && line.contains(label))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+        .sum();
+  }
+
+  String page(URI member) {
     HttpRequest request = HttpRequest.newBuilder(member.resolve("/metrics")).timeout(LIMIT).build();
     try {
-      String page = http.send(request, BodyHandlers.ofString()).body();
-      return name ->
-          page.lines()
-              .filter(line -> line.startsWith(name + " "))
-              .map(line -> Double.parseDouble(line.substring(name.length() + 1)))
-              .findFirst()
-              .orElseThrow(
-                  () -> new LaboratoryException(member + " does not export the metric " + name));
+      return http.send(request, BodyHandlers.ofString()).body();
     } catch (IOException e) {
       throw new UncheckedIOException(member + " does not serve its metrics", e);
     } catch (InterruptedException e) {

@@ -44,20 +44,27 @@ final class OrdinaryUse implements AutoCloseable {
             .toList();
   }
 
+  /** Measures a burst of writes on a cluster that has had no requests yet. */
+  List<Figure> measureFirstWrites() {
+    burst("first 1,000 writes", FIRST_WRITES, 1, number -> put(channels.getFirst(), number));
+    return List.copyOf(figures);
+  }
+
   /**
-   * Measures a cluster that has had no requests yet.
+   * Measures a cluster that has just formed, and has had no requests yet.
    *
-   * @param steady the duration of the phase with a few requests per second
-   * @param length the duration of the two measured parts of that phase, at its start and its end
+   * @param first the duration of the first phase with a few requests per second, and of the idle
+   *     one
+   * @param next the duration of the second phase with a few requests per second
    */
-  List<Figure> measure(Duration steady, Duration length) throws InterruptedException {
+  List<Figure> measure(Duration first, Duration next) throws InterruptedException {
+    add("CPU time until the members have formed a cluster", "s", members.processorNanos() / 1e9);
     add("memory of an empty member", "MB", members.residentBytes() / 1e6);
+    steady(first, "first");
+    steady(next, "next");
+    figures.addAll(members.memory("after those writes"));
+    idle(first);
     IntConsumer atLeader = number -> put(channels.getFirst(), number);
-    burst("first 1,000 writes", FIRST_WRITES, 1, atLeader);
-    steady(length, "at first");
-    write(steady.minus(length.multipliedBy(2)));
-    steady(length, "after %d s".formatted(steady.minus(length).toSeconds()));
-    idle(length);
     burst("10,000 writes at the leader, 64 in flight", MANY_WRITES, IN_FLIGHT, atLeader);
     burst("1,000 writes after those", FIRST_WRITES, 1, atLeader);
     burst(
@@ -95,27 +102,17 @@ final class OrdinaryUse implements AutoCloseable {
           .forEach(CompletableFuture::join);
     }
     add(name + ", a second", "", writes * 1e9 / (System.nanoTime() - begin));
-    add(name + ", CPU time for each", "ms", (members.processorNanos() - processor) / 1e6 / writes);
-  }
-
-  private void steady(Duration length, String when) {
-    long processor = members.processorNanos();
-    Histogram micros = write(length);
-    String name = "%d writes a second over all members, %s".formatted(WRITES_PER_SECOND, when);
-    add(
-        name + ", CPU time for each",
-        "ms",
-        (members.processorNanos() - processor) / 1e6 / micros.getTotalCount());
-    add(name + ", p50", "ms", micros.getValueAtPercentile(50) / 1e3);
-    add(name + ", p99", "ms", micros.getValueAtPercentile(99) / 1e3);
+    add(name + Figure.CPU_TIME, "ms", (members.processorNanos() - processor) / 1e6 / writes);
   }
 
   /**
-   * Sends writes on a fixed schedule. Each is timed from when it was due, so a stall counts against
-   * all writes that it delays.
+   * Sends writes on a fixed schedule, one at a time. Each is also timed from when it was due, so
+   * that a stall counts against all writes that it delays.
    */
-  private Histogram write(Duration length) {
-    var micros = new Histogram(3);
+  private void steady(Duration length, String when) {
+    var sinceSent = new Histogram(3);
+    var sinceDue = new Histogram(3);
+    long processor = members.processorNanos();
     long begin = System.nanoTime();
     long writes = length.toSeconds() * WRITES_PER_SECOND;
     for (int number = 0; number < writes; number++) {
@@ -124,10 +121,19 @@ final class OrdinaryUse implements AutoCloseable {
         LockSupport.parkNanos(rest);
       }
 
+      long sent = System.nanoTime();
       put(channels.get(number % channels.size()), number);
-      micros.recordValue((System.nanoTime() - due) / 1_000);
+      long answered = System.nanoTime();
+      sinceSent.recordValue(answered - sent);
+      sinceDue.recordValue(answered - due);
     }
-    return micros;
+    String name =
+        "%d writes a second over all members, %s %d s"
+            .formatted(WRITES_PER_SECOND, when, length.toSeconds());
+    add(name + Figure.CPU_TIME, "ms", (members.processorNanos() - processor) / 1e6 / writes);
+    add(name + ", p50", "ms", sinceSent.getValueAtPercentile(50) / 1e6);
+    add(name + ", p99", "ms", sinceSent.getValueAtPercentile(99) / 1e6);
+    add(name + ", p99 from when due", "ms", sinceDue.getValueAtPercentile(99) / 1e6);
   }
 
   private void idle(Duration length) throws InterruptedException {

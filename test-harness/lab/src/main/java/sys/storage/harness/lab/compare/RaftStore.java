@@ -39,8 +39,8 @@ public final class RaftStore implements HttpStore {
   }
 
   @Override
-  public void start() throws IOException {
-    nodes.addAll(members.start(Map.of()));
+  public void start(int size) throws IOException {
+    nodes.addAll(members.start(Map.of(), size));
   }
 
   @Override

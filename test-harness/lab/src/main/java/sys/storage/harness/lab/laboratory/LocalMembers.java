@@ -70,9 +70,14 @@ public final class LocalMembers implements AutoCloseable {
    * @param founder environment variables for the first member only
    */
   public List<Node> start(Map<String, String> founder) throws IOException {
+    return start(founder, MEMBERS);
+  }
+
+  /** Starts a cluster of the given size. */
+  public List<Node> start(Map<String, String> founder, int size) throws IOException {
     home.create();
 
-    int members = ports.areFreeOn(address(MEMBERS)) ? MEMBERS : 1;
+    int members = ports.areFreeOn(address(size)) ? size : 1;
     for (int number = 1; number <= members; number++) {
       nodes.add(launch(number, number == 1 ? founder : Map.of()));
     }

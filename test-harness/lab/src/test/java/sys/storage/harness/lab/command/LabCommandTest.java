@@ -70,6 +70,7 @@ class LabCommandTest {
         "soak --clients=0                | 1..256",
         "soak --seed=often               | often",
         "soak --cluster=current          | --cluster=current",
+        "bench ordinary --single         | bench large --single",
         "live --port=70000               | 0..65535",
       })
   void wrongUsageNamesWhatIsWrongAndHasItsOwnCode(String line, String named) {
