@@ -1,5 +1,6 @@
 package sys.storage.raft.core;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -424,7 +425,12 @@ final class Replication {
   }
 
   List<CoreStatus.PeerStatus> status() {
-    return peers.values().stream().map(this::status).toList();
+    // This runs several times per write, and a stream is slow until the JVM has optimized it.
+    var all = new ArrayList<CoreStatus.PeerStatus>(peers.size());
+    for (Peer peer : peers.values()) {
+      all.add(status(peer));
+    }
+    return List.copyOf(all);
   }
 
   private CoreStatus.PeerStatus status(Peer peer) {

@@ -28,10 +28,16 @@ final class CoreLoop implements Work {
   private static final Logger log = LoggerFactory.getLogger(CoreLoop.class);
 
   /**
-   * The minimum time between two published statuses. It does not apply if a turn produces notices,
-   * or if a caller has asked for a fresh status.
+   * The least average time between two published statuses. It does not apply if a turn produces
+   * notices, or if a caller has asked for a fresh status.
    */
   private static final long STATUS_INTERVAL_NANOS = 1_000_000;
+
+  /**
+   * A member that has rested may publish this many statuses in a row, which covers the turns of one
+   * write. Delaying a status would wake the loop's thread twice, and costs more than building it.
+   */
+  private static final int STATUS_BURST = 6;
 
   /** The longest delay before a skipped status update is published. */
   private static final long STATUS_DELAY_NANOS = 5_000_000;
@@ -54,6 +60,8 @@ final class CoreLoop implements Work {
   private Mailbox.Turn turn = Mailbox.Turn.EMPTY;
   private volatile CoreStatus status;
   private volatile long lastTurnNanos;
+
+  /** Each status moves this time forward by one interval, but never beyond the present. */
   private long statusNanos;
 
   /** When the core needs its next turn, even if no event arrives. */
@@ -160,7 +168,8 @@ final class CoreLoop implements Work {
       CoreStatus fresh = core.status();
       logStall(fresh.diskStalled());
       status = fresh;
-      statusNanos = now;
+      long rested = Math.min(now - statusNanos, STATUS_BURST * STATUS_INTERVAL_NANOS);
+      statusNanos = now - Math.max(0, rested - STATUS_INTERVAL_NANOS);
       observers.forEach(observer -> observer.accept(fresh));
       meetExpectations(fresh, now);
     } else if (!Iterables.all(events, CoreLoop::isUsual)) {

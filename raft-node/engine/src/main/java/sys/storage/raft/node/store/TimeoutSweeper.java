@@ -113,7 +113,9 @@ final class TimeoutSweeper {
   }
 
   private void sweep(long passedNanos) {
-    boolean excused = busy.getAsBoolean();
+    awaited.removeIf(one -> one.answer.isDone());
+    // A follower asks its leader whether it is busy, which is useless if no future waits.
+    boolean excused = !awaited.isEmpty() && busy.getAsBoolean();
     excusedNanos.addAndGet(
         excused ? passedNanos : Math.max(0, passedNanos - LONGEST_INTERVAL_NANOS));
     awaited.removeIf(one -> one.answer.isDone() || timesOut(one, excused));

@@ -49,6 +49,15 @@ class TimeoutSweeperTest {
     assertThat(result).isCompletedWithValue("late");
   }
 
+  @Test
+  void aSweepWithOnlyAnsweredFuturesDoesNotAskWhetherTheClusterIsBusy() {
+    var asked = new AtomicBoolean();
+    new TimeoutSweeper(clock, 5_000, () -> asked.getAndSet(true)).watch(answer);
+    answer.complete("in time");
+    clock.pass(Duration.ofMillis(200));
+    assertThat(asked).isFalse();
+  }
+
   /** On a follower, each sweep sends a request to the leader. */
   @Test
   void anIdleSweeperChecksNothingUntilItGetsAFuture() {

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.transport;
 
+import com.google.common.collect.Iterables;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,7 @@ final class PeerLinks implements AutoCloseable {
 
   /** Never blocks. */
   void send(MemberId peer, List<Message> messages) {
-    if (!linksOfEntries.containsKey(peer) && messages.stream().noneMatch(PeerLinks::isLarge)) {
+    if (!linksOfEntries.containsKey(peer) && !Iterables.any(messages, PeerLinks::isLarge)) {
       link(links, peer, PongListener.SILENCE_LIMIT).send(messages);
       return;
     }
