@@ -11,6 +11,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,12 +66,6 @@ import sys.storage.raft.node.telemetry.LogSetup;
       "RAFT_HEAP (256m) and RAFT_DIRECT_MEMORY (1g, for keys and values) set the memory.",
       "In a cgroup with a memory limit, the defaults follow that limit."
     },
-    subcommands = {
-      RestoreCommand.class,
-      ExportCommand.class,
-      VotersCommand.class,
-      RecoverCommand.class
-    },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:clean shutdown after SIGTERM or SIGINT",
@@ -99,6 +95,10 @@ public final class Main implements Callable<Integer> {
 
   private static final Logger log = LoggerFactory.getLogger(Main.class);
 
+  /** Matches an argument that names a subcommand, asks for their list, or names a file of more. */
+  private static final Pattern NEEDS_SUBCOMMANDS =
+      Pattern.compile("restore|export|voters|recover|etcd|--help.*|-V*h.*|@.*");
+
   @Spec private CommandSpec spec;
 
   /** Has no variable, because a service that kept it would turn a lost disk into a new cluster. */
@@ -124,20 +124,30 @@ public final class Main implements Callable<Integer> {
     // Configure logging now, because the subcommands do not. By default, Logback prints the debug
     // lines of every library, and those lines can contain secrets.
     LogSetup.configure("info", "text");
-    CommandLine program = commandLine(args);
+    // Reading the annotations of the subcommands would take a tenth of a member's start.
+    CommandLine program =
+        Stream.of(args).anyMatch(NEEDS_SUBCOMMANDS.asMatchPredicate())
+            ? commandLine(args)
+            : configured(new CommandLine(new Main()));
     BackupCommands.addTo(program, args);
     System.exit(program.execute(args));
   }
 
-  /**
-   * Builds the command line. It has the command {@code etcd} only if an argument names it, so that
-   * a member starts sooner.
-   */
+  /** Returns the program with its subcommands. It has {@code etcd} only if an argument names it. */
   public static CommandLine commandLine(String... arguments) {
     var commandLine = new CommandLine(new Main());
+    commandLine
+        .addSubcommand(RestoreCommand.class)
+        .addSubcommand(ExportCommand.class)
+        .addSubcommand(VotersCommand.class)
+        .addSubcommand(RecoverCommand.class);
     if (List.of(arguments).contains("etcd")) {
       commandLine.addSubcommand(EtcdMoveCommand.class);
     }
+    return configured(commandLine);
+  }
+
+  private static CommandLine configured(CommandLine commandLine) {
     new EnvironmentVariables(System.getenv()).ignoreServices(commandLine);
     commandLine.setParameterExceptionHandler(
         (wrong, _) -> {
@@ -240,10 +250,11 @@ public final class Main implements Callable<Integer> {
 
   private void warnOfSettings() {
     var variables = new EnvironmentVariables(System.getenv());
-    // Loading the backup commands would slow down every start, so they are consulted last.
+    // Loading the subcommands would slow down every start, so they are consulted last.
     if (!variables.warnings(spec).isEmpty()) {
-      BackupCommands.addTo(spec.commandLine(), "backup");
-      variables.warnings(spec).forEach(warning -> log.warn("{}", warning));
+      CommandLine program = commandLine();
+      BackupCommands.addTo(program, "backup");
+      variables.warnings(program.getCommandSpec()).forEach(warning -> log.warn("{}", warning));
     }
     PeerHosts.parse(settings.peerHost).warning().ifPresent(warning -> log.warn("{}", warning));
   }

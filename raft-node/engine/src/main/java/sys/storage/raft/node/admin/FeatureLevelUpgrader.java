@@ -76,7 +76,7 @@ public final class FeatureLevelUpgrader implements AutoCloseable {
 
   private void run() {
     try {
-      while (!closed.await(untilNextLook().toMillis(), TimeUnit.MILLISECONDS)) {
+      while (!closed.await(millisUntilNextLook(), TimeUnit.MILLISECONDS)) {
         Optional<RaftMember> member = node.member();
         if (member.isPresent()) {
           raise(member.get());
@@ -87,12 +87,12 @@ public final class FeatureLevelUpgrader implements AutoCloseable {
     }
   }
 
-  private Duration untilNextLook() {
+  private long millisUntilNextLook() {
     boolean canRise =
         node.member()
             .map(member -> member.state().featureLevel() < FeatureLevel.HIGHEST)
             .orElse(true);
-    return canRise ? interval.dividedBy(HASTE) : interval;
+    return interval.toMillis() / (canRise ? HASTE : 1);
   }
 
   private void raise(RaftMember member) throws InterruptedException {

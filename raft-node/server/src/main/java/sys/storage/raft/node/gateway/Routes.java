@@ -2,12 +2,14 @@ package sys.storage.raft.node.gateway;
 
 import com.google.api.AnnotationsProto;
 import com.google.api.HttpRule;
+import com.google.common.base.Suppliers;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import sys.storage.raft.node.rpc.ApiMethod;
 
 /**
@@ -24,13 +26,20 @@ final class Routes {
   /** A gRPC method that the gateway exposes. */
   record Route(ApiMethod method, Descriptor response) {}
 
-  private final Map<String, Route> routes = new HashMap<>();
+  /** The first request parses the descriptors, because gRPC clients never need them. */
+  private final Supplier<Map<String, Route>> routes;
 
   Routes(List<ApiMethod> methods) {
-    methods.forEach(this::add);
+    routes = Suppliers.memoize(() -> byPath(methods));
   }
 
-  private void add(ApiMethod method) {
+  private static Map<String, Route> byPath(List<ApiMethod> methods) {
+    var routes = new HashMap<String, Route>();
+    methods.forEach(method -> add(method, routes));
+    return routes;
+  }
+
+  private static void add(ApiMethod method, Map<String, Route> routes) {
     if (!(method.definition().getMethodDescriptor().getSchemaDescriptor()
         instanceof ProtoMethodDescriptorSupplier schema)) {
       return;
@@ -51,6 +60,6 @@ final class Routes {
   Optional<Route> find(String path) {
     String present =
         path.startsWith(FORMER_VERSION) ? VERSION + path.substring(FORMER_VERSION.length()) : path;
-    return Optional.ofNullable(routes.get(present));
+    return Optional.ofNullable(routes.get().get(present));
   }
 }

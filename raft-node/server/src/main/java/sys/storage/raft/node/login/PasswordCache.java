@@ -1,5 +1,6 @@
 package sys.storage.raft.node.login;
 
+import com.google.common.base.Suppliers;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.hash.HashCode;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Remembers what bcrypt said about recent passwords, as keyed hashes. etcd's clients log in again
@@ -56,7 +58,9 @@ final class PasswordCache {
 
   private record Mismatch(String hash, HashCode fingerprint) {}
 
-  private final HashFunction fingerprints;
+  /** The first login creates the function, so that a store without users starts sooner. */
+  private final Supplier<HashFunction> fingerprints = Suppliers.memoize(PasswordCache::keyedHash);
+
   private final Cache<Scope, HashCode> right =
       CacheBuilder.newBuilder().maximumSize(10_000).expireAfterAccess(LIFETIME).build();
 
@@ -64,15 +68,15 @@ final class PasswordCache {
   private final Cache<Mismatch, Boolean> wrong =
       CacheBuilder.newBuilder().maximumSize(1_000).expireAfterAccess(LIFETIME).build();
 
-  PasswordCache() {
+  private static HashFunction keyedHash() {
     byte[] key = new byte[KEY_BYTES];
     new SecureRandom().nextBytes(key);
-    fingerprints = Hashing.hmacSha256(key);
+    return Hashing.hmacSha256(key);
   }
 
   Attempt attempt(InetSocketAddress client, String hash, String name, String password) {
     String login = name.length() + ":" + name + password;
-    return new Attempt(client, hash, fingerprints.hashString(login, StandardCharsets.UTF_8));
+    return new Attempt(client, hash, fingerprints.get().hashString(login, StandardCharsets.UTF_8));
   }
 
   Verdict lookUp(Attempt attempt) {
