@@ -40,7 +40,7 @@ public final class RaftStore implements HttpStore {
 
   @Override
   public void start(int size) throws IOException {
-    nodes.addAll(members.start(Map.of(), size));
+    nodes.addAll(members.start(_ -> Map.of(), size));
   }
 
   @Override

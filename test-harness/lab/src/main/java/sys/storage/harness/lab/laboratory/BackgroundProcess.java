@@ -114,10 +114,15 @@ public final class BackgroundProcess {
 
   /** Sends SIGTERM, and then SIGKILL if the process is still alive after {@code grace}. */
   void stop(Duration grace) {
-    handle.destroy();
+    terminate();
     if (!await(grace)) {
       kill();
     }
+  }
+
+  /** Sends SIGTERM, and does not wait. */
+  void terminate() {
+    handle.destroy();
   }
 
   /** Returns the last lines of the log, for an error message. */

@@ -8,6 +8,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import java.net.URI;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
@@ -41,11 +42,12 @@ import sys.storage.raft.etcd.api.WatchResponse;
 /** The etcd requests of the training run, in about the proportions of real use. */
 final class EtcdTraffic {
 
-  private static final int ROUNDS = 120;
+  private static final int ROUNDS = 80;
   private static final int CLIENTS = 16;
-  private static final int ROUNDS_PER_CLIENT = 20;
-  private static final int BULK_TRANSACTIONS = 16;
+  private static final int ROUNDS_PER_CLIENT = 10;
+  private static final int BULK_TRANSACTIONS = 8;
   private static final int PUTS_PER_TRANSACTION = 64;
+  private static final int CONNECTIONS = 4;
   private static final int RENEWALS = 10;
   private static final long LIMIT_SECONDS = 30;
   private static final ByteString KEY = ByteString.copyFromUtf8("training/etcd");
@@ -73,6 +75,20 @@ final class EtcdTraffic {
       throw new LaboratoryException("an etcd API request failed in the training run", e);
     } finally {
       member.shutdownNow();
+    }
+  }
+
+  /** Opens several connections in a row, as a starting Kubernetes API server does. */
+  static void reconnect(URI address, Optional<LoopbackCertificate> certificate) {
+    for (int i = 0; i < CONNECTIONS; i++) {
+      ManagedChannel member = LoopbackCertificate.channel(address, certificate);
+      try {
+        KVGrpc.newBlockingStub(member)
+            .withDeadlineAfter(LIMIT_SECONDS, TimeUnit.SECONDS)
+            .range(RangeRequest.newBuilder().setKey(KEY).build());
+      } finally {
+        member.shutdownNow();
+      }
     }
   }
 

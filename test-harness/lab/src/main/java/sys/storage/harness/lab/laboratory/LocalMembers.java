@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import sys.storage.harness.patience.FreePorts;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.AdminClient;
@@ -64,22 +65,19 @@ public final class LocalMembers implements AutoCloseable {
     this.launcher = new Launcher(home);
   }
 
-  /**
-   * Starts the members. On return, all of them are voters and the first one is the leader.
-   *
-   * @param founder environment variables for the first member only
-   */
-  public List<Node> start(Map<String, String> founder) throws IOException {
-    return start(founder, MEMBERS);
+  /** Starts the members. On return, all of them are voters and the first one is the leader. */
+  public List<Node> start() throws IOException {
+    return start(_ -> Map.of(), MEMBERS);
   }
 
-  /** Starts a cluster of the given size. */
-  public List<Node> start(Map<String, String> founder, int size) throws IOException {
+  /** Starts a cluster of the given size, with environment variables for each member's number. */
+  public List<Node> start(IntFunction<Map<String, String>> environment, int size)
+      throws IOException {
     home.create();
 
     int members = ports.areFreeOn(address(size)) ? size : 1;
     for (int number = 1; number <= members; number++) {
-      nodes.add(launch(number, number == 1 ? founder : Map.of()));
+      nodes.add(launch(number, environment.apply(number)));
     }
     nodes.forEach(LocalMembers::awaitStart);
     ClusterFormation.form(CLUSTER, nodes.stream().map(Node::admin).toList(), LIMIT);

@@ -29,11 +29,19 @@ public final class StartCache {
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
   /**
-   * Lowers the compile thresholds to a tenth, and keeps profiling while the compilers are busy, so
-   * that a short run records complete profiles.
+   * Records the methods that run at least 300 times, with their profiles. A lower threshold would
+   * include start-up code, which members would then compile in vain. C2 is off, because it would
+   * double the time of the run, and its code is not kept.
    */
   private static final String RECORD =
-      "-XX:CompileThresholdScaling=0.1 -XX:Tier3DelayOn=1000 -XX:AOTCacheOutput=";
+      "-XX:TieredStopAtLevel=3 -XX:Tier3InvocationThreshold=300 -XX:AOTCacheOutput=";
+
+  /** The other members live only for seconds, so profiles would not pay. */
+  private static final String SHORT_LIVED =
+      "-XX:TieredStopAtLevel=1 -XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=200";
+
+  /** The options in this variable override those on the command line. */
+  private static final String OPTIONS = "_JAVA_OPTIONS";
 
   private final TrainingCluster cluster;
 
@@ -88,8 +96,13 @@ public final class StartCache {
   private void train(Path file) throws IOException {
     // Quoted, since the JVM splits the variable at spaces.
     BackgroundProcess founder =
-        cluster.start(Map.of("JDK_JAVA_OPTIONS", "%s\"%s\"".formatted(RECORD, file)));
+        cluster.start(
+            Map.of(OPTIONS, "%s\"%s\"".formatted(RECORD, file)), Map.of(OPTIONS, SHORT_LIVED));
     cluster.exercise();
+    // A second SIGTERM skips the seconds in which a stopping member waits for its clients.
+    founder.terminate();
+    Waiting.until(
+        "node", founder, STOP_LIMIT, () -> founder.logTail(100).contains("shutting down"));
     founder.stop(STOP_LIMIT);
     if (!Files.exists(file)) {
       throw new LaboratoryException("it wrote no %s:\n%s".formatted(file, founder.logTail(15)));

@@ -24,10 +24,13 @@ import sys.storage.raft.client.tls.TlsMode;
 /** A cluster that runs a typical workload for a few seconds, so that one JVM can record it. */
 final class TrainingCluster implements AutoCloseable {
 
+  /** One leader and one follower run all the code that a larger cluster runs. */
+  private static final int MEMBERS = 2;
+
   private static final int CLIENTS = 8;
 
   /** Enough writes to get the request path compiled, both on the leader and on a follower. */
-  private static final int WRITES_PER_CLIENT = 200;
+  private static final int WRITES_PER_CLIENT = 100;
 
   /** Enough writes to load all the classes that TLS needs. */
   private static final int WRITES_OVER_TLS = 50;
@@ -37,6 +40,7 @@ final class TrainingCluster implements AutoCloseable {
 
   private final LocalMembers members;
   private final Path files;
+  private Optional<LoopbackCertificate> certificate = Optional.empty();
   private List<LocalMembers.Node> nodes = List.of();
 
   /**
@@ -51,14 +55,17 @@ final class TrainingCluster implements AutoCloseable {
   }
 
   /**
-   * Starts the members and returns the founder. Only the founder gets {@code environment}, and it
-   * accepts both TLS and plain text.
+   * Starts the members and returns the founder. The founder gets {@code environment}, and accepts
+   * both TLS and plain text.
+   *
+   * @param others the environment variables of the other members
    */
-  BackgroundProcess start(Map<String, String> environment) throws IOException {
+  BackgroundProcess start(Map<String, String> environment, Map<String, String> others)
+      throws IOException {
     var founder = new HashMap<>(environment);
-    founder.put(
-        "RAFT_TLS_DIR", LoopbackCertificate.write(files, TlsMode.BOTH).directory().toString());
-    nodes = members.start(founder);
+    certificate = Optional.of(LoopbackCertificate.write(files, TlsMode.BOTH));
+    founder.put("RAFT_TLS_DIR", certificate.get().directory().toString());
+    nodes = members.start(number -> number == 1 ? founder : others, MEMBERS);
     return nodes.getFirst().process();
   }
 
@@ -93,6 +100,7 @@ final class TrainingCluster implements AutoCloseable {
             Authorities.trust(files.resolve(TlsFiles.AUTHORITY)))) {
       write(kv, "key-tls", WRITES_OVER_TLS);
     }
+    EtcdTraffic.reconnect(nodes.getFirst().etcd(), certificate);
   }
 
   /** Uses each API on each member, so that the founder both forwards and receives requests. */

@@ -116,7 +116,7 @@ final class MetricsPageTest {
         List.of(ROOT.resolve("bin/raft-node").toString(), "--fault-injection=true");
     try (var members = new LocalMembers(command, new LabHome(directory.resolve("members")), tls);
         HttpClient http = LoopbackCertificate.httpClient(tls)) {
-      List<LocalMembers.Node> nodes = members.start(Map.of());
+      List<LocalMembers.Node> nodes = members.start();
       var found = new ArrayList<String>();
       await("the metrics of a leader")
           .ignoreExceptionsInstanceOf(IOException.class)

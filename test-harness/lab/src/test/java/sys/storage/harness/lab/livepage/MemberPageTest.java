@@ -9,7 +9,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +30,7 @@ class MemberPageTest {
     var home = new LabHome(directory.resolve("members"));
     try (var browser = Browser.start();
         var members = new LocalMembers(List.of(NODE.toString()), home)) {
-      List<LocalMembers.Node> nodes = members.start(Map.of());
+      List<LocalMembers.Node> nodes = members.start();
       Assumptions.assumeTrue(nodes.size() == 3, "the machine has one loopback address");
       browser.look(1000, 900, false);
       browser.open(nodes.getFirst().api());
