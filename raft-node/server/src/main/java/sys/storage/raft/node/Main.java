@@ -96,7 +96,7 @@ public final class Main implements Callable<Integer> {
   private static final Logger log = LoggerFactory.getLogger(Main.class);
 
   /** Matches an argument that names a subcommand, asks for their list, or names a file of more. */
-  private static final Pattern NEEDS_SUBCOMMANDS =
+  static final Pattern NEEDS_SUBCOMMANDS =
       Pattern.compile("restore|export|voters|recover|etcd|--help.*|-V*h.*|@.*");
 
   @Spec private CommandSpec spec;
