@@ -11,6 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Creates the members' start cache, which holds loaded and linked classes and method profiles (JEP
@@ -34,7 +36,27 @@ public final class StartCache {
    * double the time of the run, and its code is not kept.
    */
   private static final String RECORD =
-      "-XX:TieredStopAtLevel=3 -XX:Tier3InvocationThreshold=300 -XX:AOTCacheOutput=";
+      "-XX:TieredStopAtLevel=3 -XX:Tier0InvokeNotifyFreqLog=6 -XX:Tier3InvocationThreshold=300"
+          + " -XX:AOTCacheOutput=";
+
+  /**
+   * Keeps the packages that load and inspect classes out of the hot methods. They are hot only
+   * while a JVM without a cache starts.
+   */
+  private static final String WITHOUT_CLASS_LOADING =
+      Stream.of(
+              "jdk.internal.classfile",
+              "java.lang.classfile",
+              "jdk.internal.constant",
+              "java.lang.constant",
+              "jdk.internal.loader",
+              "java.util.jar",
+              "sun.reflect",
+              "java.lang.reflect",
+              "java.util.regex",
+              "com.fasterxml.jackson.databind")
+          .map("-XX:CompileCommand=CompileThresholdScaling,%s.*::*,50.0 "::formatted)
+          .collect(Collectors.joining());
 
   /** The other members live only for seconds, so profiles would not pay. */
   private static final String SHORT_LIVED =
@@ -97,7 +119,8 @@ public final class StartCache {
     // Quoted, since the JVM splits the variable at spaces.
     BackgroundProcess founder =
         cluster.start(
-            Map.of(OPTIONS, "%s\"%s\"".formatted(RECORD, file)), Map.of(OPTIONS, SHORT_LIVED));
+            Map.of(OPTIONS, "%s\"%s\"".formatted(WITHOUT_CLASS_LOADING + RECORD, file)),
+            Map.of(OPTIONS, SHORT_LIVED));
     cluster.exercise();
     // A second SIGTERM skips the seconds in which a stopping member waits for its clients.
     founder.terminate();
