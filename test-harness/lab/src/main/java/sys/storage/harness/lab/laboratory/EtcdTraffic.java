@@ -42,10 +42,10 @@ import sys.storage.raft.etcd.api.WatchResponse;
 /** The etcd requests of the training run, in about the proportions of real use. */
 final class EtcdTraffic {
 
-  private static final int ROUNDS = 80;
+  private static final int ROUNDS = 120;
   private static final int CLIENTS = 16;
-  private static final int ROUNDS_PER_CLIENT = 10;
-  private static final int BULK_TRANSACTIONS = 8;
+  private static final int ROUNDS_PER_CLIENT = 20;
+  private static final int BULK_TRANSACTIONS = 16;
   private static final int PUTS_PER_TRANSACTION = 64;
   private static final int CONNECTIONS = 4;
   private static final int RENEWALS = 10;

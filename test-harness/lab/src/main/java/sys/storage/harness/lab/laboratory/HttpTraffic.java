@@ -12,7 +12,7 @@ import java.time.Duration;
 /** The plain HTTP requests of the training run, which resemble those of users and programs. */
 final class HttpTraffic {
 
-  private static final int ROUNDS = 120;
+  private static final int ROUNDS = 200;
   private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final String BODY = "{\"value\":\"%s\"}".formatted("value".repeat(20));
 

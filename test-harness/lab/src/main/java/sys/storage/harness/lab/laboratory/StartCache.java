@@ -31,13 +31,20 @@ public final class StartCache {
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
   /**
-   * Records the methods that run at least 300 times, with their profiles. A lower threshold would
-   * include start-up code, which members would then compile in vain. C2 is off, because it would
-   * double the time of the run, and its code is not kept.
+   * Records the methods that run about 250 times, with their profiles. A lower threshold would
+   * include start-up code, which members would then compile in vain.
+   *
+   * <p>A member trusts a stored profile only if C2 has compiled the method in this run. C2
+   * therefore starts early, and profiling goes on while it is busy. A shorter run, or one without
+   * C2, makes a busy member warm up much later.
    */
   private static final String RECORD =
-      "-XX:TieredStopAtLevel=3 -XX:Tier0InvokeNotifyFreqLog=6 -XX:Tier3InvocationThreshold=300"
-          + " -XX:AOTCacheOutput=";
+      String.join(
+          " ",
+          "-XX:Tier0InvokeNotifyFreqLog=6 -XX:Tier3InvocationThreshold=250",
+          "-XX:Tier3InvokeNotifyFreqLog=7 -XX:Tier4InvocationThreshold=350 -XX:Tier4CompileThreshold=3000",
+          "-XX:Tier3DelayOn=100000",
+          "-XX:AOTCacheOutput=");
 
   /**
    * Keeps the packages that load and inspect classes out of the hot methods. They are hot only

@@ -30,7 +30,7 @@ final class TrainingCluster implements AutoCloseable {
   private static final int CLIENTS = 8;
 
   /** Enough writes to get the request path compiled, both on the leader and on a follower. */
-  private static final int WRITES_PER_CLIENT = 100;
+  private static final int WRITES_PER_CLIENT = 200;
 
   /** Enough writes to load all the classes that TLS needs. */
   private static final int WRITES_OVER_TLS = 50;
