@@ -35,8 +35,8 @@ public final class StartCache {
    * include start-up code, which members would then compile in vain.
    *
    * <p>A member trusts a stored profile only if C2 has compiled the method in this run. C2
-   * therefore starts early, and profiling goes on while it is busy. A shorter run, or one without
-   * C2, makes a busy member warm up much later.
+   * therefore starts early, and profiling goes on while it is busy. Without C2 in this run, a busy
+   * member warms up much later.
    */
   private static final String RECORD =
       String.join(
