@@ -124,7 +124,7 @@ public final class Main implements Callable<Integer> {
     // Configure logging now, because the subcommands do not. By default, Logback prints the debug
     // lines of every library, and those lines can contain secrets.
     LogSetup.configure("info", "text");
-    // Reading the annotations of the subcommands would take a tenth of a member's start.
+    // Reading the annotations of the subcommands would delay each start of a member.
     CommandLine program =
         Stream.of(args).anyMatch(NEEDS_SUBCOMMANDS.asMatchPredicate())
             ? commandLine(args)

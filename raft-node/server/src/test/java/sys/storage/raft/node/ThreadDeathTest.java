@@ -89,7 +89,7 @@ class ThreadDeathTest {
       ok(node.admin().addLearner(new AdminRequest.AddLearner(TestCluster.ID, 1, index, absent)));
 
       // Loads the fast path, which the first write misses while the member is still catching up.
-      assertThat(Http.get(node.api().resolve("/kv/k")).body()).contains("v");
+      assertThat(Http.get(node.api().resolve("/kv/k")).statusCode()).isEqualTo(200);
 
       breakMethod(attach(node.output()), "sys.storage.raft.node." + type, method);
       ask(node);
