@@ -25,7 +25,8 @@ import org.eclipse.jetty.websocket.core.WebSocketCoreSession;
  */
 public final class OptionalMaskConnection extends WebSocketConnection {
 
-  private static final long RECEIPT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+  /** Longer than the interval of the pings, whose answers make receipts unnecessary. */
+  private static final long RECEIPT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(550);
 
   private final WebSocketCoreSession session;
   private volatile long pongNanos = System.nanoTime();

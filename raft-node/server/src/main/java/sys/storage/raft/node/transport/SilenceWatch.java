@@ -23,7 +23,8 @@ import sys.storage.raft.node.member.UncaughtErrors;
  */
 final class SilenceWatch {
 
-  private static final Duration INTERVAL = Duration.ofMillis(250);
+  /** Each ping wakes four threads, which is a large part of what an idle member costs. */
+  private static final Duration INTERVAL = Duration.ofMillis(500);
 
   /** A peer without {@link HandshakeHeaders#KEEPS_ALIVE} is silent while a large frame arrives. */
   private static final Duration LIMIT_WITHOUT_RECEIPTS = Duration.ofSeconds(10);
