@@ -21,7 +21,7 @@ final class ConfigurationHistory {
 
   LoggedConfiguration latest() {
     LoggedConfiguration logged = history.getLast();
-    return imposed.map(logged::replacedBy).orElse(logged);
+    return imposed.isPresent() ? logged.replacedBy(imposed.get()) : logged;
   }
 
   /** Overrides the latest configuration from now on. The list takes that configuration's index. */

@@ -10,6 +10,7 @@ import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A lane with its own thread, which sleeps while there is no work.
@@ -43,7 +44,8 @@ final class ThreadLane implements Lane {
    * of helping them, so that the lanes run in parallel. On any other thread that is not helping, it
    * is null.
    */
-  private static final ThreadLocal<Optional<Queue<ThreadLane>>> AFTERWARDS = new ThreadLocal<>();
+  private static final ThreadLocal<@Nullable Optional<Queue<ThreadLane>>> AFTERWARDS =
+      new ThreadLocal<>();
 
   private final String name;
   private final FatalErrorHandler fatal;
@@ -158,7 +160,8 @@ final class ThreadLane implements Lane {
         lane.helpOut();
       }
     } finally {
-      AFTERWARDS.remove();
+      // remove() would discard the thread's entry, and the next frame would have to create one.
+      AFTERWARDS.set(null);
     }
   }
 

@@ -55,7 +55,19 @@ public final class SessionWire implements FragmentWriter.Wire {
     Frame frame =
         omitsMasks ? new UnmaskedFrame(opCode, last, fragment) : new Frame(opCode, last, fragment);
     withinMessage = !last;
-    session.sendFrame(
-        frame, org.eclipse.jetty.util.Callback.from(written::succeed, written::fail), false);
+    session.sendFrame(frame, new Written(written), false);
+  }
+
+  /** Replaces two lambdas per frame, each of which costs a call into the JVM until C2 has run. */
+  private record Written(Callback callback) implements org.eclipse.jetty.util.Callback {
+    @Override
+    public void succeeded() {
+      callback.succeed();
+    }
+
+    @Override
+    public void failed(Throwable cause) {
+      callback.fail(cause);
+    }
   }
 }
