@@ -53,7 +53,8 @@ public final class TlsSecretContents {
               found
                   .authority()
                   .filter(_ -> asked.selfSigned())
-                  .flatMap(CertificateAuthority::of)
+                  // A method reference would load and verify Bouncy Castle even without TLS.
+                  .flatMap(secret -> CertificateAuthority.of(secret))
                   .map(authority -> new CertificateSource.Own(authority, hosts, now));
         };
     this.refusal =
