@@ -21,8 +21,8 @@ final class Script {
   private static final Duration READY_LIMIT = Duration.ofSeconds(60);
   private static final Duration SCALE_LIMIT = Duration.ofSeconds(60);
   private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(30);
-  private static final long WARM_UP_MILLIS = 5_000;
-  private static final long UNDISTURBED_MILLIS = 10_000;
+  private static final long WARM_UP_MILLIS = 2_000;
+  private static final long UNDISTURBED_MILLIS = 5_000;
   private static final int OPERATOR_KILL_ATTEMPTS = 5;
 
   private final Laboratory laboratory;
