@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import sys.storage.raft.etcd.api.ClusterGrpc;
@@ -67,10 +68,19 @@ final class EtcdTraffic {
    * @throws LaboratoryException if a request fails
    */
   static void send(URI address) {
+    connected(address, EtcdTraffic::sendAll);
+  }
+
+  /** Sends only the requests of a single client. */
+  static void sendSequentially(URI address) {
+    connected(address, traffic -> traffic.sendAsOneClient(traffic.lease()));
+  }
+
+  private static void connected(URI address, Consumer<EtcdTraffic> requests) {
     ManagedChannel member =
         NettyChannelBuilder.forAddress(address.getHost(), address.getPort()).usePlaintext().build();
     try {
-      new EtcdTraffic(member).send();
+      requests.accept(new EtcdTraffic(member));
     } catch (StatusRuntimeException | CompletionException e) {
       throw new LaboratoryException("an etcd API request failed in the training run", e);
     } finally {
@@ -92,7 +102,16 @@ final class EtcdTraffic {
     }
   }
 
-  private void send() {
+  private void sendAll() {
+    long lease = lease();
+    long firstRevision = sendAsOneClient(lease);
+    sendConcurrently(lease);
+    sendBulk();
+    sendRareRequests(lease, firstRevision);
+  }
+
+  /** Returns the revision of the first write. */
+  private long sendAsOneClient(long lease) {
     var kv = KVGrpc.newBlockingStub(member).withDeadlineAfter(LIMIT_SECONDS, TimeUnit.SECONDS);
     var events = new Answers<>(WatchResponse::getEventsCount, ROUNDS);
     StreamObserver<WatchRequest> watch = WatchGrpc.newStub(member).watch(events);
@@ -102,7 +121,6 @@ final class EtcdTraffic {
         WatchRequest.newBuilder()
             .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY).setStartRevision(next))
             .build());
-    long lease = lease();
     for (int round = 0; round < ROUNDS; round++) {
       PutRequest put = PutRequest.newBuilder().setKey(KEY).setValue(VALUE).build();
       kv.put(put);
@@ -123,9 +141,7 @@ final class EtcdTraffic {
     events.enough.join();
     watch.onCompleted();
     kv.deleteRange(DeleteRangeRequest.newBuilder().setKey(KEY).build());
-    sendConcurrently(lease);
-    sendBulk();
-    sendRareRequests(lease, next);
+    return next;
   }
 
   /** Without batches in its profiles, the JVM would compile the request path a second time. */

@@ -42,6 +42,7 @@ public record Programs(Path projectRoot) {
             List.of(
                 Path.of(javaHome(), "bin", "java").toString(),
                 "-Xmx192m",
+                "-XX:MetaspaceSize=128m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",

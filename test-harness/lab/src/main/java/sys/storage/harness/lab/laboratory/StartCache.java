@@ -30,6 +30,9 @@ public final class StartCache {
   /** A fixed wall-clock limit: a build must not wait longer, however busy the machine is. */
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
+  /** Without a cache, the loaded classes alone would cause several full collections. */
+  private static final String FEW_COLLECTIONS = "-Xms192m -XX:NewSize=96m -XX:MetaspaceSize=128m";
+
   /**
    * Records the methods that run about 250 times, with their profiles. A lower threshold would
    * include start-up code, which members would then compile in vain.
@@ -44,6 +47,7 @@ public final class StartCache {
           "-XX:Tier0InvokeNotifyFreqLog=6 -XX:Tier3InvocationThreshold=250",
           "-XX:Tier3InvokeNotifyFreqLog=7 -XX:Tier4InvocationThreshold=350 -XX:Tier4CompileThreshold=3000",
           "-XX:Tier3DelayOn=100000",
+          FEW_COLLECTIONS,
           "-XX:AOTCacheOutput=");
 
   /**
@@ -67,7 +71,8 @@ public final class StartCache {
 
   /** The other members live only for seconds, so profiles would not pay. */
   private static final String SHORT_LIVED =
-      "-XX:TieredStopAtLevel=1 -XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=200";
+      "-XX:TieredStopAtLevel=1 -XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=200 "
+          + FEW_COLLECTIONS;
 
   /** The options in this variable override those on the command line. */
   private static final String OPTIONS = "_JAVA_OPTIONS";

@@ -29,7 +29,7 @@ final class TrainingCluster implements AutoCloseable {
 
   private static final int CLIENTS = 8;
 
-  /** Enough writes to get the request path compiled, both on the leader and on a follower. */
+  /** Enough writes to get the request path compiled. */
   private static final int WRITES_PER_CLIENT = 200;
 
   /** Enough writes to load all the classes that TLS needs. */
@@ -71,9 +71,12 @@ final class TrainingCluster implements AutoCloseable {
 
   /** Writes and reads with several clients, then transfers leadership and repeats the load. */
   void exercise() throws IOException {
-    load();
+    loadByStream();
+    loadFounder();
     loadOverTls();
     if (nodes.size() > 1) {
+      // The follower forwards these requests to the founder.
+      EtcdTraffic.sendSequentially(nodes.getLast().etcd());
       // On a busy machine, an election may have made the founder a follower already. The founder
       // then refuses the transfer, and the cache is still good.
       var unused =
@@ -83,7 +86,7 @@ final class TrainingCluster implements AutoCloseable {
               .transferLeader(
                   new AdminRequest.TransferLeader(
                       LocalMembers.CLUSTER, ClusterFormation.EPOCH, Optional.empty()));
-      load();
+      loadFounder();
     }
   }
 
@@ -103,13 +106,9 @@ final class TrainingCluster implements AutoCloseable {
     EtcdTraffic.reconnect(nodes.getFirst().etcd(), certificate);
   }
 
-  /** Uses each API on each member, so that the founder both forwards and receives requests. */
-  private void load() {
-    loadByStream();
-    for (LocalMembers.Node node : nodes) {
-      EtcdTraffic.send(node.etcd());
-      HttpTraffic.send(node.api());
-    }
+  private void loadFounder() {
+    EtcdTraffic.send(nodes.getFirst().etcd());
+    HttpTraffic.send(nodes.getFirst().api());
   }
 
   private void loadByStream() {
