@@ -9,6 +9,8 @@
   <description>A Kubernetes operator for Raft, and the replicated key-value node that it runs</description>
 
   <modules>
+    <!-- This module takes longest, and a parallel build starts the modules in this order. -->
+    <module>raft-node/etcd-api</module>
     <module>raft-node/disk</module>
     <module>test-harness/patience</module>
     <module>test-harness/seeds</module>
@@ -17,7 +19,6 @@
     <module>raft-node/core</module>
     <module>raft-node/client</module>
     <module>raft-node/collections</module>
-    <module>raft-node/etcd-api</module>
     <module>raft-node/engine</module>
     <module>raft-node/tls</module>
     <module>raft-node/backup</module>
