@@ -1,6 +1,5 @@
 package sys.storage.raft.node.state.offheap;
 
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -54,10 +53,7 @@ final class BlockLocationTable implements AutoCloseable {
    * @param location must not be negative
    */
   void locate(int number, long location) {
-    pages
-        .get(number / PAGE_NUMBERS)
-        .memory()
-        .setAtIndex(JAVA_LONG, number % PAGE_NUMBERS, location);
+    pages.get(number / PAGE_NUMBERS).memory().putLong(number % PAGE_NUMBERS * Long.BYTES, location);
   }
 
   /**
@@ -78,7 +74,7 @@ final class BlockLocationTable implements AutoCloseable {
   }
 
   private long read(int number) {
-    return pages.get(number / PAGE_NUMBERS).memory().getAtIndex(JAVA_LONG, number % PAGE_NUMBERS);
+    return pages.get(number / PAGE_NUMBERS).memory().getLong(number % PAGE_NUMBERS * Long.BYTES);
   }
 
   @Override

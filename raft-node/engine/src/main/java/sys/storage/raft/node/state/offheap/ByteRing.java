@@ -1,11 +1,7 @@
 package sys.storage.raft.node.state.offheap;
 
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-
 import com.google.common.primitives.Longs;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.nio.ByteOrder;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 
 /**
@@ -20,8 +16,6 @@ public final class ByteRing implements AutoCloseable {
   private static final int CHUNK_BYTES = 256 << 10;
   private static final int CHUNKS_PER_SPARE = 8;
   private static final int MAX_SPARES = 9;
-  private static final ValueLayout.OfLong BIG_ENDIAN_LONG =
-      ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
   /** A circular array whose length is a power of two. Dropping a chunk moves no other chunk. */
   private OffHeapChunk[] chunks = new OffHeapChunk[16];
@@ -59,7 +53,7 @@ public final class ByteRing implements AutoCloseable {
       }
       int offset = (int) (end % CHUNK_BYTES);
       int part = Math.min(length - done, CHUNK_BYTES - offset);
-      MemorySegment.copy(bytes, done, chunk(end), JAVA_BYTE, offset, part);
+      chunk(end).put(offset, bytes, done, part);
       end += part;
       done += part;
     }
@@ -88,7 +82,7 @@ public final class ByteRing implements AutoCloseable {
       long at = position + done;
       int offset = (int) (at % CHUNK_BYTES);
       int part = Math.min(length - done, CHUNK_BYTES - offset);
-      MemorySegment.copy(chunk(at), JAVA_BYTE, offset, target, done, part);
+      chunk(at).get(offset, target, done, part);
       done += part;
     }
   }
@@ -97,7 +91,7 @@ public final class ByteRing implements AutoCloseable {
   public long number(long position, int length) {
     int offset = (int) (position % CHUNK_BYTES);
     if (offset + Long.BYTES <= CHUNK_BYTES) {
-      return chunk(position).get(BIG_ENDIAN_LONG, offset) >>> (Byte.SIZE * (Long.BYTES - length));
+      return chunk(position).getLong(offset) >>> (Byte.SIZE * (Long.BYTES - length));
     }
     byte[] bytes = new byte[Long.BYTES];
     read(position, bytes, length);
@@ -107,7 +101,7 @@ public final class ByteRing implements AutoCloseable {
   public void overwrite(long position, byte[] bytes) {
     for (int i = 0; i < bytes.length; i++) {
       long at = position + i;
-      chunk(at).set(JAVA_BYTE, at % CHUNK_BYTES, bytes[i]);
+      chunk(at).put((int) (at % CHUNK_BYTES), bytes[i]);
     }
   }
 
@@ -123,7 +117,7 @@ public final class ByteRing implements AutoCloseable {
     }
   }
 
-  private MemorySegment chunk(long position) {
+  private ByteBuffer chunk(long position) {
     return chunks[slot(position / CHUNK_BYTES)].memory();
   }
 

@@ -1,9 +1,6 @@
 package sys.storage.raft.node.state.offheap;
 
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-import static java.lang.foreign.ValueLayout.JAVA_INT_UNALIGNED;
-
-import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -138,11 +135,11 @@ public final class OffHeapBlockStore implements AutoCloseable {
   /** Returns a copy of an array from an index on, which must be within its first part. */
   public byte[] get(int number, int from) {
     long location = numbers.locationOf(number);
-    MemorySegment memory = memoryAt(location);
-    long offset = offset(location);
-    byte[] bytes = new byte[memory.get(JAVA_INT_UNALIGNED, offset + LENGTH_AT) - from];
-    MemorySegment.copy(memory, JAVA_BYTE, offset + HEADER_BYTES + from, bytes, 0, bytes.length);
-    int next = memory.get(JAVA_INT_UNALIGNED, offset + NEXT_AT);
+    ByteBuffer memory = memoryAt(location);
+    int offset = offset(location);
+    byte[] bytes = new byte[memory.getInt(offset + LENGTH_AT) - from];
+    memory.get(offset + HEADER_BYTES + from, bytes, 0, bytes.length);
+    int next = memory.getInt(offset + NEXT_AT);
     return next == 0 ? bytes : withRest(bytes, next);
   }
 
@@ -154,10 +151,10 @@ public final class OffHeapBlockStore implements AutoCloseable {
   /** Returns a copy of at most {@code most} bytes from the start of an array's first part. */
   public byte[] beginning(int number, int most) {
     long location = numbers.locationOf(number);
-    MemorySegment memory = memoryAt(location);
-    long offset = offset(location);
-    byte[] bytes = new byte[Math.min(most, memory.get(JAVA_INT_UNALIGNED, offset + LENGTH_AT))];
-    MemorySegment.copy(memory, JAVA_BYTE, offset + HEADER_BYTES, bytes, 0, bytes.length);
+    ByteBuffer memory = memoryAt(location);
+    int offset = offset(location);
+    byte[] bytes = new byte[Math.min(most, memory.getInt(offset + LENGTH_AT))];
+    memory.get(offset + HEADER_BYTES, bytes, 0, bytes.length);
     return bytes;
   }
 
@@ -171,8 +168,7 @@ public final class OffHeapBlockStore implements AutoCloseable {
     for (int part = second; part != 0; part = header(part, NEXT_AT)) {
       long location = numbers.locationOf(part);
       int size = header(part, LENGTH_AT);
-      MemorySegment.copy(
-          memoryAt(location), JAVA_BYTE, offset(location) + HEADER_BYTES, bytes, done, size);
+      memoryAt(location).get(offset(location) + HEADER_BYTES, bytes, done, size);
       done += size;
     }
     return bytes;
@@ -213,7 +209,7 @@ public final class OffHeapBlockStore implements AutoCloseable {
 
   private int header(int part, int field) {
     long location = numbers.locationOf(part);
-    return memoryAt(location).get(JAVA_INT_UNALIGNED, offset(location) + (long) field);
+    return memoryAt(location).getInt(offset(location) + field);
   }
 
   private long append(int number, byte[] bytes, int from, int length, int next) {
@@ -233,12 +229,12 @@ public final class OffHeapBlockStore implements AutoCloseable {
   }
 
   private void write(long location, int number, byte[] bytes, int from, int length, int next) {
-    MemorySegment memory = memoryAt(location);
-    long offset = offset(location);
-    memory.set(JAVA_INT_UNALIGNED, offset, number);
-    memory.set(JAVA_INT_UNALIGNED, offset + LENGTH_AT, length);
-    memory.set(JAVA_INT_UNALIGNED, offset + NEXT_AT, next);
-    MemorySegment.copy(bytes, from, memory, JAVA_BYTE, offset + HEADER_BYTES, length);
+    ByteBuffer memory = memoryAt(location);
+    int offset = offset(location);
+    memory.putInt(offset, number);
+    memory.putInt(offset + LENGTH_AT, length);
+    memory.putInt(offset + NEXT_AT, next);
+    memory.put(offset + HEADER_BYTES, bytes, from, length);
   }
 
   private int open() {
@@ -292,15 +288,15 @@ public final class OffHeapBlockStore implements AutoCloseable {
 
   private void moveAway(int index) {
     Segment from = segments.get(index);
-    MemorySegment memory = from.chunk.memory();
+    ByteBuffer memory = from.chunk.memory();
     byte[] bytes = new byte[partBytes];
     for (int offset = 0; from.live > 0; ) {
-      int number = memory.get(JAVA_INT_UNALIGNED, offset);
-      int length = memory.get(JAVA_INT_UNALIGNED, offset + LENGTH_AT);
+      int number = memory.getInt(offset);
+      int length = memory.getInt(offset + LENGTH_AT);
       long location = location(index, offset);
       if (numbers.isAt(number, location)) {
-        int next = memory.get(JAVA_INT_UNALIGNED, offset + NEXT_AT);
-        MemorySegment.copy(memory, JAVA_BYTE, offset + HEADER_BYTES, bytes, 0, length);
+        int next = memory.getInt(offset + NEXT_AT);
+        memory.get(offset + HEADER_BYTES, bytes, 0, length);
         numbers.locate(number, append(number, bytes, 0, length, next));
         drop(location, length);
       }
@@ -308,7 +304,7 @@ public final class OffHeapBlockStore implements AutoCloseable {
     }
   }
 
-  private MemorySegment memoryAt(long location) {
+  private ByteBuffer memoryAt(long location) {
     return segments.get(index(location)).chunk.memory();
   }
 

@@ -1,14 +1,22 @@
 package sys.storage.raft.node.state.offheap;
 
 import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import sys.storage.raft.node.remedy.Remedy;
 
 /**
  * A piece of off-heap memory that is freed by {@link #close}, not by garbage collection. Any thread
  * may use it. An access after closing throws an exception, and never touches the freed memory.
  */
-record OffHeapChunk(Arena arena, MemorySegment memory) implements AutoCloseable {
+final class OffHeapChunk implements AutoCloseable {
+
+  private final Arena arena;
+  private final ByteBuffer memory;
+
+  private OffHeapChunk(Arena arena, ByteBuffer memory) {
+    this.arena = arena;
+    this.memory = memory;
+  }
 
   /**
    * Allocates a chunk.
@@ -18,7 +26,7 @@ record OffHeapChunk(Arena arena, MemorySegment memory) implements AutoCloseable 
   static OffHeapChunk allocate(int bytes) {
     Arena arena = Arena.ofShared();
     try {
-      return new OffHeapChunk(arena, arena.allocate(bytes));
+      return new OffHeapChunk(arena, arena.allocate(bytes).asByteBuffer());
     } catch (OutOfMemoryError full) {
       arena.close();
       throw new IllegalStateException(
@@ -26,14 +34,26 @@ record OffHeapChunk(Arena arena, MemorySegment memory) implements AutoCloseable 
     }
   }
 
+  /**
+   * Returns the big-endian bytes. Threads share the buffer, so they must give an index with each
+   * access. The accessors of a memory segment would be far dearer to compile.
+   */
+  ByteBuffer memory() {
+    return memory;
+  }
+
   long size() {
-    return memory.byteSize();
+    return memory.capacity();
+  }
+
+  boolean isOpen() {
+    return arena.scope().isAlive();
   }
 
   /** Frees the memory. Idempotent. */
   @Override
   public void close() {
-    if (arena.scope().isAlive()) {
+    if (isOpen()) {
       arena.close();
     }
   }

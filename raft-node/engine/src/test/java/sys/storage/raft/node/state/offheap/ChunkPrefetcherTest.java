@@ -42,7 +42,7 @@ final class ChunkPrefetcherTest {
     prefetcher.close();
     assertThat(allocators.getLast()).isNotSameAs(Thread.currentThread());
     assertThat(allocated).hasSize(taken.size() + 3);
-    assertThat(allocated).filteredOn(it -> it.arena().scope().isAlive()).isEqualTo(taken);
+    assertThat(allocated).filteredOn(OffHeapChunk::isOpen).isEqualTo(taken);
   }
 
   @Test
