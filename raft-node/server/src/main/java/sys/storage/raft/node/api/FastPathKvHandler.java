@@ -24,7 +24,8 @@ import sys.storage.raft.node.telemetry.NodeMetrics;
 /**
  * The fast path: handles a {@link SimpleKvRequest} with a small value directly on Jetty's selector
  * thread. Nearly all requests qualify. The others take the regular path, {@link KvRoutes}, which
- * gives identical responses and also reports invalid requests.
+ * gives identical responses and also reports invalid requests. That path needs more than twice the
+ * CPU time for a request.
  */
 final class FastPathKvHandler extends FastPathHandler {
 
