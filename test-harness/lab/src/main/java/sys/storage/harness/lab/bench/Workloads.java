@@ -20,7 +20,7 @@ import sys.storage.harness.lab.terminal.Terminal;
  */
 final class Workloads {
 
-  private static final int ROUNDS = 6;
+  private static final int ROUNDS = 7;
   private static final int QUICK_ROUNDS = 2;
 
   private final StorePairs pairs;
