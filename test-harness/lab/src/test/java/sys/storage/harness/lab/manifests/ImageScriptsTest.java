@@ -55,6 +55,23 @@ class ImageScriptsTest {
   }
 
   @Test
+  void aRuntimeFromFedorasJdkDoesNotNeedItsCryptoPolicies() throws Exception {
+    String link =
+        """
+        mkdir -p jdk/bin jdk/lib jdk/conf/security
+        touch jdk/lib/modules
+        cp /bin/true jdk/bin/java; cp /bin/true jdk/bin/javac; cp /bin/false jdk/bin/jlink
+        echo 'JAVA_VERSION="25"' >jdk/release
+        echo 'include redhat/crypto-policies.properties' >jdk/conf/security/java.security
+        echo 'keystore.type=pkcs12' >jdk/conf/security/java.security.upstream
+        RAFT_JAVA_HOME=$PWD/jdk scripts/link-runtime linked
+        """;
+    assertThat(shell(link)).startsWith("0 ");
+    assertThat(folder.resolve("linked/conf/security/java.security"))
+        .hasContent("keystore.type=pkcs12");
+  }
+
+  @Test
   void itAlsoStartsWhereNamespacesAreForbidden() throws Exception {
     assertThat(check("mkdir tools; ln -s /bin/false tools/unshare; PATH=$PWD/tools:$PATH"))
         .startsWith("0 check-image: image.tar starts: ");
