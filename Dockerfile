@@ -11,7 +11,7 @@ COPY --from=jdk /opt/java/openjdk /opt/jdk
 ENV JAVA_HOME=/opt/jdk
 WORKDIR /src
 COPY . .
-RUN --mount=type=cache,target=/root/.m2,sharing=locked scripts/build && scripts/images
+RUN scripts/build && scripts/images
 RUN scripts/unpack-image target/images/raft-node.tar /raft-node && mv /raft-node/root/app /raft-node/app \
  && scripts/unpack-image target/images/raft-operator.tar /raft-operator && mv /raft-operator/root/app /raft-operator/app
 

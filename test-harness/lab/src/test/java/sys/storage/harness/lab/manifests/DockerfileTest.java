@@ -45,6 +45,12 @@ class DockerfileTest {
         .containsExactlyInAnyOrderElementsOf(variables);
   }
 
+  @Test
+  void noInstructionNeedsBuildKit() throws IOException {
+    assertThat(Files.readString(ROOT.resolve("Dockerfile")))
+        .doesNotContainPattern("(?m)^(RUN|COPY|ADD) (--from=\\S+ )?(--(?!from=)|<<)");
+  }
+
   private static List<String> stage(String from) throws IOException {
     return find("Dockerfile", "FROM " + from + "\n(.*?)(?:\nFROM |\\z)").lines().toList();
   }
