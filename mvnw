@@ -1,7 +1,7 @@
 #!/bin/sh
 # Runs Maven 3.9 on JDK 25, and downloads both if they are missing. Uses the mvn on PATH if it is 3.9
 # or newer, and otherwise a copy below ~/.m2/wrapper, whose SHA-512 is checked. An older mvn fetches
-# that copy with the user's settings. Without one, curl fetches it from Maven Central or MVNW_REPOURL.
+# that copy with the user's settings. Failing that, curl fetches it from Maven Central or MVNW_REPOURL.
 set -eu
 version=3.9.11
 sha512=bcfe4fe305c962ace56ac7b5fc7a08b87d5abd8b7e89027ab251069faebee516b0ded8961445d6d91ec1985dfe30f8153268843c89aa392733d1a3ec956c9978
@@ -14,6 +14,12 @@ export MAVEN_OPTS
 
 is_39() { "$1" --version 2>/dev/null | grep -q '^[^A-Za-z]*Apache Maven \(3\.9\|[4-9]\)'; }
 
+# It runs outside the project, because an older Java refuses the options in .mvn/jvm.config.
+fetch_with_older_maven() (
+  cd "$scratch" && env -u JAVA_HOME -u MAVEN_OPTS "$mvn" -q -B org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy \
+    -Dartifact="org.apache.maven:apache-maven:$version:tar.gz:bin" -DoutputDirectory="$scratch" >&2
+)
+
 home=${MAVEN_USER_HOME:-${HOME:?}/.m2}/wrapper/apache-maven-$version
 if [ ! -x "$home/bin/mvn" ]; then
   if mvn=$(command -v mvn) && is_39 "$mvn"; then
@@ -23,9 +29,7 @@ if [ ! -x "$home/bin/mvn" ]; then
   archive=$scratch/apache-maven-$version-bin.tar.gz
   trap 'rm -rf "$scratch"' EXIT INT TERM
   echo "mvnw: fetching Maven $version" >&2
-  if [ -n "${mvn:-}" ]; then
-    env -u JAVA_HOME -u MAVEN_OPTS "$mvn" -q -B dependency:copy -Dartifact="org.apache.maven:apache-maven:$version:tar.gz:bin" -DoutputDirectory="$scratch" >&2
-  else
+  if [ -z "${mvn:-}" ] || ! fetch_with_older_maven; then
     repository=${MVNW_REPOURL:-https://repo.maven.apache.org/maven2}
     curl -fsSL -o "$archive" "$repository/org/apache/maven/apache-maven/$version/apache-maven-$version-bin.tar.gz" || {
       echo "mvnw: cannot download Maven: install Maven 3.9, or set MVNW_REPOURL to a mirror of Maven Central" >&2
