@@ -73,11 +73,15 @@ IMAGE_TAG ?= $(or $(tag),latest)
 .PHONY: docker-build docker-push
 docker-build: build ## build the images in target/images, without Docker
 	@BASE_IMAGE='$(BASE_IMAGE)' IMAGE_TAG='$(IMAGE_TAG)' scripts/images
+# After `minikube docker-env`, users expect a build to put its images into minikube.
+ifneq ($(MINIKUBE_ACTIVE_DOCKERD),)
+	for image in raft-node raft-operator; do minikube image load target/images/$$image.tar --profile '$(MINIKUBE_ACTIVE_DOCKERD)' || exit 1; done
+endif
 
 REGISTRY ?=
 docker-push: build ## push the images to a registry: REGISTRY=HOST/PATH
 	@[ -n "$(REGISTRY)" ] || { echo "docker-push: set REGISTRY to the registry to push to, for example registry.example.com/team" >&2; exit 2; }
-	@BASE_IMAGE='$(BASE_IMAGE)' REGISTRY='$(REGISTRY)' IMAGE_TAG='$(IMAGE_TAG)' scripts/images
+	@BASE_IMAGE='$(BASE_IMAGE)' IMAGE_TAG='$(IMAGE_TAG)' scripts/images '$(REGISTRY)'
 
 .PHONY: setup-kind teardown-kind install-crd deploy-operator deploy deploy-unsafe-early deploy-unsafe-nojoint delete undeploy-operator
 # If a deploy target is requested along with a build, report a missing cluster before the build.
@@ -94,6 +98,7 @@ KIND_CLUSTER ?= raftcluster
 setup-kind: docker-build ## create a kind cluster and load the images into it
 	@command -v kind >/dev/null || { echo "setup-kind: kind is not installed: https://kind.sigs.k8s.io. Alternatively, run make demo, which needs no Kubernetes, or make deploy-operator on any other cluster" >&2; exit 2; }
 	kind get clusters | grep -qx '$(KIND_CLUSTER)' || kind create cluster --name '$(KIND_CLUSTER)' --wait 120s
+	kind export kubeconfig --name '$(KIND_CLUSTER)'
 	for image in raft-node raft-operator; do kind load image-archive target/images/$$image.tar --name '$(KIND_CLUSTER)' || exit 1; done
 
 teardown-kind: ## delete the kind cluster
@@ -101,18 +106,15 @@ teardown-kind: ## delete the kind cluster
 	kind delete cluster --name '$(KIND_CLUSTER)'
 
 install-crd: ## install only the CRDs
-	kubectl apply --server-side --force-conflicts -k manifests/crd
+	@scripts/deploy crd
 
 deploy-operator: ## install the operator, and wait until it is ready
 	@$(DEPLOY) operator
 
 undeploy-operator: ## remove the operator; fails while RaftClusters exist
-	@clusters=$$(kubectl get raftclusters --all-namespaces -o name) || exit 1; \
-	 if [ -n "$$clusters" ]; then echo "undeploy-operator: delete these RaftClusters first, because their deletion needs the operator: $$clusters" >&2; exit 1; fi
-	kubectl annotate --overwrite crd raftclusters.storage.sys storage.sys/may-be-deleted=yes
-	kubectl delete -k manifests --ignore-not-found
+	@scripts/deploy no-operator
 
-deploy: ## create a 3-member cluster and wait until it is ready
+deploy: ## create a 3-member cluster, and a missing operator
 	@$(DEPLOY) examples/raftcluster-safe.yaml
 
 deploy-unsafe-early: ## create an unsafe cluster: new members vote at once

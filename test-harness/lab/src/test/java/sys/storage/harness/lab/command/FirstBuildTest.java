@@ -153,6 +153,50 @@ final class FirstBuildTest {
     assertThat(requests).isEmpty();
   }
 
+  @Test
+  void aSystemWithMuslIsRefusedBeforeTheDownload() throws Exception {
+    script("programs/ldd", "echo 'musl libc (x86_64)' >&2; exit 1");
+    Path installer = clone.resolve("bin/install-jdk");
+    Files.writeString(installer, Files.readString(installer).replace("/lib*/", "/nonexistent/"));
+
+    assertThat(run("make", "build").text()).contains("the build needs glibc");
+    assertThat(requests).isEmpty();
+  }
+
+  @Test
+  void curlFetchesMavenIfAnOlderOneFails() throws Exception {
+    script("mvnw", Files.readString(PROJECT.resolve("mvnw")));
+    script("programs/mvn", "exit 1");
+    variables.put("MVNW_REPOURL", url("", "jdks"));
+
+    // The mirror answers every request with the JDK.
+    assertThat(run("./mvnw").text()).contains("the fetched Maven", "has SHA-512");
+    assertThat(requests.getLast()).contains("/apache-maven-");
+  }
+
+  @Test
+  void aBuildLoadsItsImagesIntoMinikubeOnlyAfterDockerEnv() throws Exception {
+    script("scripts/images", "echo built $IMAGE_TAG");
+    script("programs/minikube", "echo \"called with $*\"");
+    String[] build = {"make", "-s", "-o", "build", "docker-build", "tag=0.0.1"};
+    assertThat(run(build)).isEqualTo(new Output(0, "built 0.0.1"));
+
+    variables.put("MINIKUBE_ACTIVE_DOCKERD", "lab");
+    assertThat(run(build).text().lines())
+        .containsExactly(
+            "built 0.0.1",
+            "called with image load target/images/raft-node.tar --profile lab",
+            "called with image load target/images/raft-operator.tar --profile lab");
+  }
+
+  @Test
+  void anExistingKindClusterBecomesTheContext() throws Exception {
+    script("programs/kind", "case $1 in get) echo raftcluster ;; *) echo \"kind $*\" ;; esac");
+
+    assertThat(run("make", "-s", "-o", "docker-build", "setup-kind").text())
+        .startsWith("kind export kubeconfig --name raftcluster");
+  }
+
   private String assertRefused(String reason) throws Exception {
     Output output = run("make", "demo");
     assertThat(output.exitCode()).isNotZero();

@@ -10,6 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * {@code make deploy-operator deploy} with a kubectl and a kind that only say what they are asked.
@@ -112,7 +114,9 @@ class DeployTest {
     assertThat(deploy("cluster.yaml")).startsWith("0 ").contains("image: local/raft-node:0.0.2");
 
     tag = "a/b";
-    assertThat(deploy("cluster.yaml")).startsWith("2 deploy: 'a/b' is not an image tag");
+    assertThat(deploy("cluster.yaml"))
+        .startsWith("2 ")
+        .contains("deploy: 'a/b' is not an image tag");
   }
 
   @Test
@@ -165,8 +169,60 @@ class DeployTest {
     tool("kubectl", kubectl.formatted("raftcluster.storage.sys/production"));
     assertThat(deploy("cluster.yaml")).startsWith("0 ").doesNotContain(label);
     assertThat(deploy("delete"))
-        .startsWith("0 kubectl delete raftclusters -l " + label + "\n")
+        .startsWith("0 ")
+        .contains("\nkubectl delete raftclusters -l " + label + "\n")
         .contains("keeping production");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"operator", "no-operator", "crd", "cluster.yaml", "delete"})
+  void eachChangeNamesItsContextFirst(String what) throws Exception {
+    tool("kubectl", "case $1 in config) echo staging ;; get) ;; *) echo \"kubectl $*\" ;; esac");
+    assertThat(deploy(what))
+        .startsWith("0 deploy: using the Kubernetes context staging\n")
+        .contains("kubectl ");
+  }
+
+  @Test
+  void onMinikubeItLoadsAnImageThatWasBuiltOutside() throws Exception {
+    tool("kubectl", "case $1 in config) echo minikube ;; *) echo \"kubectl $*\" ;; esac");
+    tool("minikube", "echo \"minikube $*\"");
+    assertThat(deploy("operator")).startsWith("0 ").doesNotContain("image load");
+    tool("docker", "true");
+    assertThat(deploy("operator")).contains("minikube image load local/raft-operator:latest");
+    archive("raft-operator", "0.0.1");
+    assertThat(deploy("operator"))
+        .containsSubsequence(
+            "minikube image load target/images/raft-operator.tar --profile minikube",
+            "kubectl apply");
+  }
+
+  @Test
+  void theOperatorIsInstalledOnlyIfItsDefinitionIsMissing() throws Exception {
+    String kubectl =
+        """
+        case "$*" in
+          "get crd raftclusters.storage.sys") echo 'Error from server (%s)' >&2; exit 1 ;;
+          apply*) echo "kubectl $*" >&2 ;;
+        esac""";
+    tool("kubectl", kubectl.formatted("NotFound"));
+    assertThat(deploy("cluster.yaml"))
+        .startsWith("0 ")
+        .containsSubsequence("-k manifests", "kubectl apply -f -");
+    tool("kubectl", kubectl.formatted("Forbidden"));
+    assertThat(deploy("cluster.yaml"))
+        .startsWith("2 ")
+        .contains("Forbidden")
+        .doesNotContain("apply");
+  }
+
+  @Test
+  void theOperatorStaysWhileClustersExist() throws Exception {
+    tool("kubectl", "case $1 in get) echo raftcluster/demo ;; *) echo \"kubectl $*\" ;; esac");
+    assertThat(deploy("no-operator"))
+        .startsWith("2 ")
+        .contains("raftcluster/demo")
+        .doesNotContain("kubectl delete", "kubectl annotate");
   }
 
   private void archive(String image, String builtWith) throws Exception {
@@ -203,6 +259,7 @@ class DeployTest {
             .redirectErrorStream(true);
     builder.environment().put("PATH", path);
     builder.environment().put("IMAGE_TAG", tag);
+    builder.environment().remove("MINIKUBE_ACTIVE_DOCKERD");
     Process process = builder.start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     return process.waitFor() + " " + output;
