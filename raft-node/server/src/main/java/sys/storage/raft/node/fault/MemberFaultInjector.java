@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -71,6 +72,7 @@ public final class MemberFaultInjector implements AutoCloseable {
                 .formatted(all.size(), FaultRuleValidator.MAX_RULES));
       }
       rules = List.copyOf(all);
+      notifyAll();
     }
     log.warn("FAULTS INJECTED for {} ms: {}", request.ttlMillis(), fresh);
     held.schedule(ttlNanos, () -> removeIf(rule -> rule.hasEnded(System.nanoTime())));
@@ -94,6 +96,7 @@ public final class MemberFaultInjector implements AutoCloseable {
     List<ActiveRule> gone = rules.stream().filter(ended).toList();
     if (!gone.isEmpty()) {
       rules = rules.stream().filter(ended.negate()).toList();
+      notifyAll();
       log.warn("injected faults have ended: {}", gone);
     }
   }
@@ -201,7 +204,7 @@ public final class MemberFaultInjector implements AutoCloseable {
       if (rule.hitsFsync(System.nanoTime())) {
         count(rule);
         switch (rule.rule().kind()) {
-          case SLOW_FSYNC -> pause(rule.rule().millis().orElse(0));
+          case SLOW_FSYNC -> pause(rule);
           case FAIL_FSYNC -> throw new IOException("fsync failed: " + rule);
           case DROP, DELAY, DUPLICATE, REORDER ->
               throw new IllegalStateException(rule + " hit the disk");
@@ -210,9 +213,13 @@ public final class MemberFaultInjector implements AutoCloseable {
     }
   }
 
-  private static void pause(long millis) throws IOException {
+  /** Returns early if the rule is removed, so that no fault outlives its rule. */
+  private synchronized void pause(ActiveRule rule) throws IOException {
+    long endNanos = System.nanoTime() + rule.rule().millis().orElse(0) * NANOS_PER_MILLI;
     try {
-      Thread.sleep(millis);
+      while (rules.contains(rule) && endNanos - System.nanoTime() > 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, endNanos - System.nanoTime());
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted in a slow fsync", e);

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -214,6 +215,24 @@ class MemberFaultInjectorTest {
 
     assertThat(faults.report().peer("n1").map(FaultReport.Peer::probesHeard).orElse(0L)).isZero();
     assertThat(hits()).isEqualTo(1);
+  }
+
+  @Test
+  void aSlowFsyncEndsWithItsRule(@TempDir Path directory) {
+    var disk = faults.disk(new LocalDisk());
+    inject(FaultRule.slowFsync(60_000));
+    var fsync =
+        new FutureTask<>(
+            () -> {
+              disk.syncDirectory(directory);
+              return true;
+            });
+    Thread.startVirtualThread(fsync);
+    await().atMost(Duration.ofSeconds(25)).until(() -> faults.injected(Kind.SLOW_FSYNC) == 1);
+
+    faults.removeAll();
+
+    assertThat(fsync).succeedsWithin(Duration.ofSeconds(25));
   }
 
   @Test
