@@ -1,6 +1,5 @@
 package sys.storage.raft.node.state.offheap;
 
-
 import java.util.ArrayList;
 import java.util.List;
 
