@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>sys.storage</groupId>
   <artifactId>raftcluster</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
   <name>RaftCluster</name>
   <description>A Kubernetes operator for Raft, and the replicated key-value node that it runs</description>
@@ -68,12 +68,12 @@
     <jetty.version>12.1.16</jetty.version>
     <josdk.version>5.2.3</josdk.version>
     <jqwik.version>1.9.3</jqwik.version>
-    <awssdk.version>2.61.5</awssdk.version>
+    <awssdk.version>2.61.7</awssdk.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.5</junit.version>
     <logback.version>1.6.10</logback.version>
-    <lz4.version>1.16.0</lz4.version>
+    <lz4.version>1.17.1</lz4.version>
     <mapdb.version>3.1.0</mapdb.version>
     <micrometer.version>1.18.1</micrometer.version>
     <netty.version>4.2.22.Final</netty.version>
