@@ -31,6 +31,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
+          # kustomization.yaml replaces this name, so apply the directory with -k.
           image: docker.io/local/raft-operator:latest
           imagePullPolicy: IfNotPresent
           env:

@@ -31,7 +31,9 @@ spec:
       containers:
         - name: operator
           image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
-          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          {{- /* A pull of this name would ask an account on Docker Hub that this project does not control. */}}
+          {{- $local := eq (trimPrefix "docker.io/" .Values.image.repository) "local/raft-operator" }}
+          imagePullPolicy: {{ if and $local (eq .Values.image.pullPolicy "IfNotPresent") }}Never{{ else }}{{ .Values.image.pullPolicy }}{{ end }}
           env:
             - name: RAFT_OPERATOR_LEADER_ELECTION
               value: "true"

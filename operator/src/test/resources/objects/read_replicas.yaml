@@ -66,7 +66,7 @@ spec:
         - name: "RAFT_READ_REPLICA"
           value: "true"
         image: "local/raft-node:latest"
-        imagePullPolicy: "IfNotPresent"
+        imagePullPolicy: "Never"
         livenessProbe:
           failureThreshold: 30
           httpGet:

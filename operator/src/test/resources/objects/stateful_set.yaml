@@ -90,7 +90,7 @@ spec:
         - name: "RAFT_SAFETY_MODE"
           value: "safe"
         image: "local/raft-node:latest"
-        imagePullPolicy: "IfNotPresent"
+        imagePullPolicy: "Never"
         livenessProbe:
           failureThreshold: 30
           httpGet:

@@ -217,6 +217,15 @@ final class PodProblems {
       return added(pod, status, now);
     }
     String waiting = waiting(status);
+    if (waiting.equals("ErrImageNeverPull")) {
+      return Optional.of(
+          new PodProblem(
+              Kind.IMAGE_PULL_FAILED,
+              ("the image %s is not on the Kubernetes node of pod %s, and is never pulled"
+                      + " (ErrImageNeverPull): load it into every Kubernetes node, or set"
+                      + " spec.image to an image in a registry")
+                  .formatted(status.getImage(), pod.getName())));
+    }
     if (IMAGE.contains(waiting)) {
       return Optional.of(
           new PodProblem(

@@ -113,7 +113,7 @@ record BackupPodTemplate(RaftCluster cluster, DestinationSpec destination) {
     container
         .withName(Names.CONTAINER)
         .withImage(spec.image())
-        .withImagePullPolicy("IfNotPresent")
+        .withImagePullPolicy(PullPolicy.of(spec.image()))
         .withArgs(task.words.stream().map(BackupPodEnvironment::literal).toList())
         .addToArgs("--report=/dev/termination-log")
         .withEnv(

@@ -120,7 +120,7 @@ final class PodTemplates {
     return new ContainerBuilder()
         .withName(Names.CONTAINER)
         .withImage(spec.image())
-        .withImagePullPolicy("IfNotPresent")
+        .withImagePullPolicy(PullPolicy.of(spec.image()))
         // An earlier release exits on this flag. It would ignore a variable, and serve all clients.
         .withArgs(
             spec.auth().asked() && !AuthSupport.isLacking(cluster)

@@ -70,7 +70,7 @@ public final class VolumeProbePod {
     return new ContainerBuilder()
         .withName(Names.CONTAINER)
         .withImage(spec.image())
-        .withImagePullPolicy("IfNotPresent")
+        .withImagePullPolicy(PullPolicy.of(spec.image()))
         .withArgs("--version")
         .withResources(BackupPodNeeds.ofCarrier(spec).resources())
         .withSecurityContext(PodTemplates.containerSecurity(spec))

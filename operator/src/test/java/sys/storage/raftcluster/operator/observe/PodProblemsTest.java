@@ -36,6 +36,14 @@ class PodProblemsTest {
                     + " kubectl describe pod -n shop demo-2"));
   }
 
+  @Test
+  void anImageThatIsNeverPulledMustBeLoaded() {
+    PodProblem problem =
+        problem(pod(status -> status.withState(waiting("ErrImageNeverPull")))).orElseThrow();
+    assertThat(problem.kind()).isEqualTo(PodProblem.Kind.IMAGE_PULL_FAILED);
+    assertThat(problem.toString()).contains("load it into every Kubernetes node");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"RunContainerError", "CrashLoopBackOff"})
   void anImageThatCannotBeRunIsOneProblemInAllItsStates(String reason) {

@@ -50,7 +50,7 @@ class HelmChartTest {
     List<HasMetadata> chart = rendered(template());
     assertThat(only(Deployment.class, chart).getSpec().getTemplate().getSpec())
         .usingRecursiveComparison()
-        .ignoringFields("containers.env")
+        .ignoringFields("containers.env", "containers.imagePullPolicy")
         .isEqualTo(only(Deployment.class, manifests()).getSpec().getTemplate().getSpec());
     assertThat(only(ClusterRole.class, chart).getRules())
         .isEqualTo(only(ClusterRole.class, manifests()).getRules());
@@ -73,6 +73,17 @@ class HelmChartTest {
                 .map(binding -> binding.getMetadata().getNamespace()))
         .containsExactlyInAnyOrder("one", "two", "raftcluster-system");
     assertThat(environment(chart)).containsEntry("RAFT_OPERATOR_NAMESPACES", "one,two");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "image.tag, latest, Never",
+    "image.repository, local/raft-operator, Never",
+    "image.repository, registry.example.com/local/raft-operator, IfNotPresent",
+    "image.pullPolicy, Always, Always"
+  })
+  void theLocalImageIsNotPulledByDefault(String name, String value, String policy) {
+    assertThat(template().set(name, value).call()).contains("imagePullPolicy: " + policy + "\n");
   }
 
   @Test
