@@ -216,6 +216,7 @@ test-edits: ## test the operator while other writers edit and delete its objects
 test-api: STEPS = 20
 test-api: ## run the Kubernetes API tests against a real API server, then delete and restore clusters in random order: E2E_KUBECONFIG=FILE, STEPS=n, SEED=x
 	@[ -n "$(E2E_KUBECONFIG)" ] || { echo "test-api: set E2E_KUBECONFIG to the kubeconfig of a cluster that the tests may modify" >&2; exit 2; }
+	@echo "test-api: using the Kubernetes context $$(sed -n 's/^current-context: //p' '$(E2E_KUBECONFIG)') of $(E2E_KUBECONFIG)"
 	@E2E_KUBECONFIG='$(call absolute,$(E2E_KUBECONFIG))' $(TESTS) -pl test-harness/local-kubernetes,test-harness/lab -am \
 	  -Dtest='*ContractTest,ResourceApiTest,OperatorApiTest,NodeFailureApiTest'
 	@E2E_KUBECONFIG='$(call absolute,$(E2E_KUBECONFIG))' $(TESTS)-lifecycle $(LAB_MODULE) \

@@ -48,7 +48,10 @@ final class Place {
    * @param name the name of the default home directory, inside the project directory
    */
   Laboratory laboratory(String name) {
-    return new Laboratory(new LabHome(home.orElse(root().resolve(name))), root(), ground);
+    var laboratory = new Laboratory(new LabHome(home.orElse(root().resolve(name))), root(), ground);
+    // Standard output may be read by a program.
+    laboratory.usersContext().ifPresent(it -> System.err.println("using the Kubernetes context " + it));
+    return laboratory;
   }
 
   /**

@@ -1,5 +1,6 @@
 package sys.storage.harness.lab.laboratory;
 
+import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -63,6 +64,16 @@ public final class Laboratory implements AutoCloseable {
 
   public Ground ground() {
     return ground;
+  }
+
+  /** Returns the name of the context in the user's kubeconfig, if the laboratory uses one. */
+  public Optional<String> usersContext() {
+    return switch (ground) {
+      case EMBEDDED -> Optional.empty();
+      case CURRENT ->
+          Optional.ofNullable(Config.autoConfigure(null).getCurrentContext())
+              .map(NamedContext::getName);
+    };
   }
 
   /** Returns whether both the API server and the operator are running. */

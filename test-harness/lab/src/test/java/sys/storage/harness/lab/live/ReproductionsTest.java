@@ -24,6 +24,7 @@ class ReproductionsTest {
     assertThat(laboratory.running()).isTrue();
     Commands.Said said = Commands.attempt(LIMIT, "bin/lab", "bug", bug, "--cluster=current");
     assertThat(said.exitCode()).as(said.output()).isZero();
+    assertThat(said.output()).startsWith("using the Kubernetes context ");
     assertThat(said.output()).contains("bug%s: violated 1/1, control clean 1/1".formatted(bug));
   }
 }
