@@ -6,7 +6,7 @@ image:
   repository: docker.io/local/raft-operator
   # If empty, the tag is the operator's version, 0.4.0.
   tag: latest
-  # With the default repository, IfNotPresent becomes Never, because you load that image yourself.
+  # For local/raft-operator, IfNotPresent becomes Never, because you load that image yourself.
   pullPolicy: IfNotPresent
   pullSecrets: []
 
