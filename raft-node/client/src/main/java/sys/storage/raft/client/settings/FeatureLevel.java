@@ -9,8 +9,8 @@ import java.util.Arrays;
  * <p>Logs and snapshots store these numbers, so a released number never changes. To add a level,
  * add a constant with the next number, and name its release in docs/operate/upgrade.md.
  *
- * <p>Level 10 is release 0.2.0, and level 11 is release 0.3.0. Earlier builds have no release
- * number: commit 28b8301 has level 1, 9b0511d4 has level 4, and 8df3dd63 has level 8.
+ * <p>The releases 0.2.0, 0.3.0 and 0.4.0 have the levels 10, 11 and 12. Earlier builds have no
+ * release number: commit 28b8301 has level 1, 9b0511d4 has level 4, and 8df3dd63 has level 8.
  */
 public enum FeatureLevel {
   /** A client's session is protected from eviction for two minutes. */
