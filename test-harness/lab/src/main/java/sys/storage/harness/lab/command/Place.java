@@ -50,7 +50,9 @@ final class Place {
   Laboratory laboratory(String name) {
     var laboratory = new Laboratory(new LabHome(home.orElse(root().resolve(name))), root(), ground);
     // Standard output may be read by a program.
-    laboratory.usersContext().ifPresent(it -> System.err.println("using the Kubernetes context " + it));
+    laboratory
+        .usersContext()
+        .ifPresent(it -> System.err.println("using the Kubernetes context " + it));
     return laboratory;
   }
 

@@ -81,7 +81,7 @@ class DeployTest {
         .startsWith("0 ")
         .containsSubsequence(
             "kind load image-archive target/images/raft-operator.tar --name lab",
-            "kubectl apply --server-side --force-conflicts -k manifests",
+            "kubectl apply --server-side --force-conflicts -f -",
             "rollout status");
   }
 
@@ -208,7 +208,7 @@ class DeployTest {
     tool("kubectl", kubectl.formatted("NotFound"));
     assertThat(deploy("cluster.yaml"))
         .startsWith("0 ")
-        .containsSubsequence("-k manifests", "kubectl apply -f -");
+        .containsSubsequence("kubectl apply --server-side", "kubectl apply -f -");
     tool("kubectl", kubectl.formatted("Forbidden"));
     assertThat(deploy("cluster.yaml"))
         .startsWith("2 ")
