@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import sys.storage.harness.lab.cluster.MemberView;
 import sys.storage.harness.lab.laboratory.Laboratory;
 import sys.storage.raftcluster.api.Phase;
 import sys.storage.raftcluster.operator.workload.ClaimOwner;
@@ -32,6 +34,10 @@ class DisksTest {
     return test.members().stream().map(TestCluster::incarnation).toList();
   }
 
+  private static List<String> podUids(TestCluster test) {
+    return test.cluster().pods().stream().map(pod -> pod.getMetadata().getUid()).toList();
+  }
+
   private static List<PersistentVolumeClaim> claims(Laboratory laboratory, String cluster) {
     return laboratory
         .kubernetes()
@@ -51,10 +57,16 @@ class DisksTest {
     var set =
         laboratory.kubernetes().apps().statefulSets().inNamespace("default").withName("headless");
     String uid = set.get().getMetadata().getUid();
+    List<String> oldPods = podUids(test);
     set.delete();
     test.awaitThat(
         "another StatefulSet",
         () -> set.get() != null && !set.get().getMetadata().getUid().equals(uid));
+    // The old members go on answering for a few seconds while they stop.
+    test.awaitThat("the old pods are gone", () -> Collections.disjoint(oldPods, podUids(test)));
+    test.awaitThat(
+        "three new pods are ready",
+        () -> test.members().stream().filter(MemberView::ready).count() == 3);
     test.awaitReady(3);
     assertThat(disks(test)).isEqualTo(before);
     test.assertNothingLost();
