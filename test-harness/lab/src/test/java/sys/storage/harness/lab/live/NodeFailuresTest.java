@@ -244,9 +244,14 @@ class NodeFailuresTest {
         "the recovery is complete",
         PATIENCE,
         () -> test.atRest(3) && test.annotation(Annotations.FORCE_NEW_CLUSTER).isEmpty());
-    assertThat(acknowledged)
-        .isNotEmpty()
-        .allSatisfy(key -> assertThat(call("GET", service, key)).isEqualTo(200));
+    // The Service's endpoints are still changing, so each member is asked at its own address.
+    for (MemberView member : test.members()) {
+      String address = member.pod().getStatus().getPodIP();
+      assertThat(acknowledged)
+          .isNotEmpty()
+          .allSatisfy(key -> assertThat(call("GET", address, key)).isEqualTo(200));
+    }
+    test.awaitThat("the Service answers", () -> call("GET", service, "first") == 200);
   }
 
   private static boolean isFenced(MemberView member) {
