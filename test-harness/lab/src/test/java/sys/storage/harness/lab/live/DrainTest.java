@@ -8,27 +8,27 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** {@code kubectl drain} of the only machine: nobody comes back until it is over. */
+/** Drains all Kubernetes nodes at once, so that an evicted member has no place to return to. */
 @Tag("real")
 @Live
 @Isolated("the machine is everybody's")
 class DrainTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final String ALL_NODES = "--selector=kubernetes.io/hostname";
 
   @Test
   void aDrainTakesOnlyAsManyMembersAsAMajorityCanSpare(Clusters clusters) throws IOException {
     TestCluster test = clusters.create("drain", 3);
-    String machine = test.leader().pod().getSpec().getNodeName();
     try (FollowingLoad _ = test.startLoad()) {
       test.awaitWrites(100);
       try {
         Commands.Said said =
             Commands.attempt(
-                PATIENCE.multipliedBy(4),
+                PATIENCE.multipliedBy(8),
                 "kubectl",
                 "drain",
-                machine,
+                ALL_NODES,
                 "--pod-selector=storage.sys/cluster=drain",
                 "--ignore-daemonsets",
                 "--delete-emptydir-data",
@@ -43,7 +43,7 @@ class DrainTest {
             .hasSize(2);
         test.awaitWrites(200);
       } finally {
-        Commands.run("kubectl", "uncordon", machine);
+        Commands.run("kubectl", "uncordon", ALL_NODES);
       }
       test.awaitThat("all are back", () -> test.atRest(3));
       test.awaitWrites(100);
