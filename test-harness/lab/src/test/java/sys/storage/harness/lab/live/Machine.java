@@ -2,11 +2,13 @@ package sys.storage.harness.lab.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static sys.storage.harness.patience.Eventually.await;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -67,6 +69,20 @@ final class Machine {
    */
   void startApiServer() {
     run("kube-proc", "start", API_SERVER);
+    // The controller manager exits if the API server is not healthy within ten seconds.
+    await("the API server is ready")
+        .atMost(Duration.ofMinutes(2))
+        .pollInterval(Duration.ofMillis(500))
+        .until(
+            () ->
+                Commands.attempt(
+                            Duration.ofMinutes(1),
+                            "kubectl",
+                            "get",
+                            "--raw=/readyz",
+                            "--request-timeout=10s")
+                        .exitCode()
+                    == 0);
     run(
         "kube-proc",
         "restart",
