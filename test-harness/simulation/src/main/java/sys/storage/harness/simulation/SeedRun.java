@@ -11,6 +11,7 @@ import sys.storage.harness.simulation.client.ClientWatch;
 import sys.storage.harness.simulation.fault.Endings;
 import sys.storage.harness.simulation.fault.Fault;
 import sys.storage.harness.simulation.fault.FaultInjector;
+import sys.storage.harness.simulation.fault.MissedChanges;
 import sys.storage.harness.simulation.fault.Operators;
 import sys.storage.harness.simulation.fault.RunOptions;
 import sys.storage.harness.simulation.fault.SickDisks;
@@ -43,8 +44,8 @@ import sys.storage.raft.core.SafetyMode;
 /**
  * One random run in two phases. The first phase injects faults and checks that nothing is lost
  * (safety). The second checks that all pending work completes (liveness). It injects no faults,
- * except for {@link SickDisks}, one of the {@link Endings}, a lost disk and {@link SlowLinks} in
- * some runs.
+ * except for {@link SickDisks}, one of the {@link Endings}, a lost disk, {@link SlowLinks} and an
+ * {@link MissedChanges} in some runs.
  *
  * <p>The run is a {@link Scenario} that is generated while it is played. Replaying the recorded
  * scenario with the same seed produces exactly the same events.
@@ -138,6 +139,8 @@ public final class SeedRun {
       if (setting.safetyMode() == SafetyMode.SAFE) {
         new SlowLinks(world.cluster(), Choices.of(seed).of("slow links"), this::perform)
             .play(options);
+        new MissedChanges(world.cluster(), world::nameOf, this::perform)
+            .play(Choices.of(seed).of("missed changes"));
       }
     } catch (ScenarioFailure failure) {
       endedBy(failure.isNever() ? new Violation("Liveness", failure.reason()) : failure.why());
