@@ -33,6 +33,12 @@ public final class SimulatedClient implements BackgroundClient {
   /** The probability that a client gives up on its chosen member after a timeout. */
   private static final double PATIENCE_ENDS_SHARE = 0.2;
 
+  /**
+   * A client waits longer for its last operation after this many timeouts. Otherwise impatient
+   * clients can keep a slow cluster so busy with retries that every answer comes too late.
+   */
+  private static final int TIMEOUTS_PER_BACK_OFF = 20;
+
   private final String name;
   private final SimulatedCluster cluster;
   private final ClientOptions options;
@@ -45,6 +51,7 @@ public final class SimulatedClient implements BackgroundClient {
   private final List<Write> written = new ArrayList<>();
   private long sequence;
   private long attempt;
+  private long timeoutsSinceStop;
   private long values;
   private long pauseNanos;
   private boolean stopped;
@@ -164,9 +171,10 @@ public final class SimulatedClient implements BackgroundClient {
     cluster
         .timeline()
         .after(
-            options.timeoutNanos(),
+            options.timeoutNanos() * (1 + timeoutsSinceStop / TIMEOUTS_PER_BACK_OFF),
             () -> {
               if (attempt == asked) {
+                timeoutsSinceStop += stopped ? 1 : 0;
                 if (!stays || draws.chance(PATIENCE_ENDS_SHARE)) {
                   stays = false;
                   leader = Optional.empty();
