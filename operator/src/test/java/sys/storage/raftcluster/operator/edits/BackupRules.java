@@ -52,9 +52,13 @@ record BackupRules(BackupWorld world) {
     require(
         open.size() <= 1, "BackupsDoNotPileUp", open.stream().map(Meta::name).toList().toString());
     require(
-        !world.isHibernated() || open.stream().allMatch(it -> it.has("status")),
+        !world.isHibernated() || open.stream().noneMatch(this::isFromThisStep),
         "NoBackupWhileHibernated",
         "one was created");
+  }
+
+  private boolean isFromThisStep(ObjectNode backup) {
+    return Instant.parse(Json.text(backup, "metadata", "creationTimestamp")).equals(world.now());
   }
 
   List<String> untrue() {
