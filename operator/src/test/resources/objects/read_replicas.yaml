@@ -3,7 +3,7 @@ apiVersion: "apps/v1"
 kind: "StatefulSet"
 metadata:
   annotations:
-    storage.sys/digest: "56e3caeeee659514"
+    storage.sys/digest: "c8cc255259e12b06"
   labels:
     app: "raft-kv"
     app.kubernetes.io/name: "raft-node"

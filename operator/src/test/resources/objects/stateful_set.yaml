@@ -3,9 +3,9 @@ apiVersion: "apps/v1"
 kind: "StatefulSet"
 metadata:
   annotations:
-    storage.sys/digest: "27553679d3cc3735"
-    storage.sys/pod-restart-wish: "676ccb9789d2cfcd"
-    storage.sys/pod-template-wish: "b85bdf27dfef88f2"
+    storage.sys/digest: "500d2031e07ced8f"
+    storage.sys/pod-restart-wish: "9392c296246cbf47"
+    storage.sys/pod-template-wish: "72b8138e5775d3be"
     storage.sys/raftcluster-generation: "1"
   labels:
     app: "raft-kv"
