@@ -1,6 +1,6 @@
 # Builds the images with Docker on any system, for amd64 or arm64:
 #   docker build --target raft-node -t local/raft-node .
-#   docker build --target raft-operator -t local/raft-operator .
+#   docker build --target raft-operator -t local/raft-operator -t raftcluster.invalid/raft-operator .
 # The stage "build" runs the scripts of `make docker-build`, so the images get the same files.
 # Add --pull --no-cache to get the security updates of the JVM and of glibc.
 FROM docker.io/library/eclipse-temurin:25-jdk AS jdk

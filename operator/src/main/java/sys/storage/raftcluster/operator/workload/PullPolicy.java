@@ -2,7 +2,7 @@ package sys.storage.raftcluster.operator.workload;
 
 import java.util.regex.Pattern;
 
-/** Decides whether a Kubernetes node may fetch the members' image from a registry. */
+/** Decides whether a Kubernetes node may pull the members' image from a registry. */
 final class PullPolicy {
 
   /**

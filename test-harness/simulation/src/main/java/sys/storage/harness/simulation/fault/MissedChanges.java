@@ -71,8 +71,8 @@ public final class MissedChanges {
   }
 
   /**
-   * Scales out and back while the first member hears from nobody but the operator. That member
-   * reports a configuration without the new one, whose pod the operator must keep all the same.
+   * Scales out and back while only the operator can reach the first member. That member reports a
+   * configuration without the new one, whose pod the operator must keep all the same.
    */
   private void scaleWithoutFirstMember(SimulatedMember leader) {
     var voters = leader.status().configuration().voters();
