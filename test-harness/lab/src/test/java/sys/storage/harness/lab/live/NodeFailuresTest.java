@@ -244,14 +244,14 @@ class NodeFailuresTest {
         "the recovery is complete",
         PATIENCE,
         () -> test.atRest(3) && test.annotation(Annotations.FORCE_NEW_CLUSTER).isEmpty());
-    // The Service's endpoints are still changing, so each member is asked at its own address.
+    assertThat(acknowledged)
+        .isNotEmpty()
+        .allSatisfy(key -> assertThat(call("GET", service, key)).isEqualTo(200));
     for (MemberView member : test.members()) {
       String address = member.pod().getStatus().getPodIP();
       assertThat(acknowledged)
-          .isNotEmpty()
           .allSatisfy(key -> assertThat(call("GET", address, key)).isEqualTo(200));
     }
-    test.awaitThat("the Service answers", () -> call("GET", service, "first") == 200);
   }
 
   private static boolean isFenced(MemberView member) {
@@ -321,7 +321,11 @@ class NodeFailuresTest {
             .build()) {
       return http.sendAsync(request, HttpResponse.BodyHandlers.discarding())
           .thenApply(HttpResponse::statusCode)
-          .exceptionally(_ -> 0)
+          .exceptionally(
+              failure -> {
+                System.out.printf("e2e: no response to %s: %s%n", request, failure);
+                return 0;
+              })
           .join();
     }
   }
