@@ -31,9 +31,10 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          # kustomization.yaml replaces this name, so apply the directory with -k.
+          # A pull of this name would ask an account on Docker Hub that this project does not control.
+          # kustomization.yaml replaces both the name and the policy, so set your registry there.
           image: docker.io/local/raft-operator:latest
-          imagePullPolicy: IfNotPresent
+          imagePullPolicy: Never
           env:
             - name: RAFT_OPERATOR_LEADER_ELECTION
               value: "true"

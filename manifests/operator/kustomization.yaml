@@ -2,9 +2,12 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - deployment.yaml
-# A Kubernetes node that lacks docker.io/local/raft-operator would pull it from an account on Docker
-# Hub that this project does not control. The image archive also has the name below, which no
-# registry can have. To use your registry, change newName.
+# To use your registry, change newName. The default is a second name in the image archive. No
+# registry can have that name, so the patch below can safely allow pulls.
 images:
   - name: docker.io/local/raft-operator
     newName: raftcluster.invalid/raft-operator
+patches:
+  - target: {kind: Deployment, name: raftcluster-operator}
+    patch: |
+      - {op: replace, path: /spec/template/spec/containers/0/imagePullPolicy, value: IfNotPresent}

@@ -50,7 +50,7 @@ class HelmChartTest {
     List<HasMetadata> chart = rendered(template());
     assertThat(only(Deployment.class, chart).getSpec().getTemplate().getSpec())
         .usingRecursiveComparison()
-        .ignoringFields("containers.env", "containers.imagePullPolicy")
+        .ignoringFields("containers.env")
         .isEqualTo(only(Deployment.class, manifests()).getSpec().getTemplate().getSpec());
     assertThat(only(ClusterRole.class, chart).getRules())
         .isEqualTo(only(ClusterRole.class, manifests()).getRules());
