@@ -1,5 +1,6 @@
 package sys.storage.raft.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -51,6 +52,18 @@ class ExchangeTest {
     assertThatThrownBy(() -> fetch(100_001, 100_000))
         .isInstanceOf(IOException.class)
         .hasMessage("the response is longer than 100000 bytes");
+  }
+
+  @Test
+  void aMalformedLengthFailsLikeAnyBrokenResponse() throws IOException {
+    byte[] head = "HTTP/1.1 200 x\r\nContent-Length: many\r\n\r\n".getBytes(UTF_8);
+    try (var server = new UnreliableServer().then((_, it) -> it.getOutputStream().write(head));
+        HttpClient http = HttpClient.newHttpClient()) {
+      var request = HttpRequest.newBuilder(server.uri()).build();
+      assertThatThrownBy(() -> Exchange.send(http, request, Duration.ofSeconds(20), 100))
+          .isInstanceOf(IOException.class);
+      http.shutdownNow();
+    }
   }
 
   /** Fetches a chunked body, whose size the client cannot know in advance. */

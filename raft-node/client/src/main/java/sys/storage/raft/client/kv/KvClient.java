@@ -26,7 +26,9 @@ import sys.storage.raft.client.stream.StreamRequest;
  * <p>Thread-safe, and well suited to virtual threads. Sharing one instance is much cheaper than
  * creating one per thread, because unconditional writes and single-key reads of all threads share
  * one stream ({@code GET /stream}). Other operations use plain HTTP. If a proxy blocks the stream,
- * all operations use plain HTTP.
+ * all operations use plain HTTP. The JDK needs its common fork-join pool to open a stream. If the
+ * application blocks that pool, the first attempt on each member times out, and the client then
+ * uses plain HTTP for a minute.
  */
 public final class KvClient implements AutoCloseable {
 
