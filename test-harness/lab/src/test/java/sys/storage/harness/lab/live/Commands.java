@@ -41,7 +41,10 @@ final class Commands {
               .redirectErrorStream(true)
               .start();
       process.getOutputStream().close();
-      CompletableFuture<String> output = CompletableFuture.supplyAsync(() -> read(process));
+      // A long command must not block the common pool, where the JDK opens the load's WebSockets.
+      CompletableFuture<String> output =
+          CompletableFuture.supplyAsync(
+              () -> read(process), task -> Thread.ofPlatform().daemon().start(task));
       if (!ProcessEnd.await(process.toHandle(), limit)) {
         process.destroyForcibly();
         throw new AssertionError(

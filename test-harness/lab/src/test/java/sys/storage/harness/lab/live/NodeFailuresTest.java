@@ -204,7 +204,9 @@ class NodeFailuresTest {
     test.awaitThat("the new cluster serves", PATIENCE, () -> put(service, "first") == 200);
 
     var acknowledged = new CopyOnWriteArrayList<String>();
-    CompletableFuture<Void> returned = CompletableFuture.runAsync(workers::startAll);
+    CompletableFuture<Void> returned =
+        CompletableFuture.runAsync(
+            workers::startAll, task -> Thread.ofPlatform().daemon().start(task));
     test.awaitThat(
         "the former members are fenced",
         PATIENCE,
