@@ -16,6 +16,8 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
@@ -54,6 +56,11 @@ public final class ApiServerWrites implements KubernetesWrites {
   private static final int NOT_FOUND = 404;
   private static final int CONFLICT = 409;
   private static final int MESSAGE_BYTES = 1024;
+
+  /** The API server requires six decimals, whereas Instant.toString() omits trailing zeros. */
+  private static final DateTimeFormatter MICRO_TIME =
+      new DateTimeFormatterBuilder().appendInstant(6).toFormatter();
+
   private static final PatchContext APPLY =
       new PatchContext.Builder()
           .withPatchType(PatchType.SERVER_SIDE_APPLY)
@@ -365,7 +372,7 @@ public final class ApiServerWrites implements KubernetesWrites {
             .withMessage(Utf8.prefix(text, MESSAGE_BYTES))
             .withFirstTimestamp(now.truncatedTo(ChronoUnit.SECONDS).toString())
             .withLastTimestamp(now.truncatedTo(ChronoUnit.SECONDS).toString())
-            .withEventTime(new MicroTime(now.truncatedTo(ChronoUnit.MICROS).toString()))
+            .withEventTime(new MicroTime(MICRO_TIME.format(now)))
             .withCount(1)
             .withAction(notice.reason().text())
             .withReportingComponent(FIELD_MANAGER)

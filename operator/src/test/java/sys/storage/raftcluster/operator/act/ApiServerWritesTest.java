@@ -20,6 +20,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,8 +29,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import sys.storage.harness.model.Specs;
 import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.operator.reason.ProgressReason;
+import sys.storage.raftcluster.operator.report.ClusterEvent;
 import sys.storage.raftcluster.operator.workload.DesiredObjects;
 import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
@@ -52,6 +58,7 @@ class ApiServerWritesTest {
   private final RaftCluster cluster = cluster();
   private final List<String> patches = new CopyOnWriteArrayList<>();
   private final List<String> deletions = new CopyOnWriteArrayList<>();
+  private final List<String> events = new CopyOnWriteArrayList<>();
   private HttpServer server;
   private KubernetesClient client;
   private ApiServerWrites writes;
@@ -81,6 +88,8 @@ class ApiServerWritesTest {
     String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
     if (exchange.getRequestMethod().equals("PATCH")) {
       patches.add(body);
+    } else if (exchange.getRequestURI().getPath().endsWith("/events")) {
+      events.add(body);
     } else if (exchange.getRequestMethod().equals("DELETE")) {
       deletions.add(exchange.getRequestURI().getPath());
     } else if (exchange.getRequestURI().getPath().contains("/raftclusters/")) {
@@ -102,6 +111,19 @@ class ApiServerWritesTest {
     exchange.sendResponseHeaders(refused ? CONFLICT : OK, bytes.length);
     exchange.getResponseBody().write(bytes);
     exchange.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"17, 17.000000", "17.270, 17.270000", "17.123456789, 17.123456"})
+  void theTimeOfAnEventHasSixDecimals(String seconds, String written) {
+    var clock = Clock.fixed(Instant.parse("2026-01-01T20:00:" + seconds + "Z"), ZoneOffset.UTC);
+    var event =
+        new ClusterEvent(ClusterEvent.Severity.NORMAL, ProgressReason.MEMBERS_CHANGED, "text");
+    new ApiServerWrites(client, clock).publish(cluster, event);
+    assertThat(events)
+        .singleElement()
+        .asString()
+        .contains("\"eventTime\":\"2026-01-01T20:00:" + written + "Z\"");
   }
 
   @Test
