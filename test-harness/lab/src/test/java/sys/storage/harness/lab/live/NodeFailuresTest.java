@@ -197,10 +197,14 @@ class NodeFailuresTest {
             .get()
             .getSpec()
             .getClusterIP();
+    String survivorAddress = test.member(survivor).pod().getStatus().getPodIP();
 
     workers.stop(zone);
     test.awaitThat("the quorum is lost", PATIENCE, () -> test.reports("Degraded", "QuorumLost"));
     test.annotate(Annotations.FORCE_NEW_CLUSTER, survivor + "/" + oldId);
+    // Avoid the Service while it leads to dead pods. The kernel remembers an unanswered connection
+    // for two minutes, and sends a later one from the same source port to that pod again.
+    test.awaitThat("the survivor serves", PATIENCE, () -> put(survivorAddress, "first") == 200);
     test.awaitThat("the new cluster serves", PATIENCE, () -> put(service, "first") == 200);
 
     var acknowledged = new CopyOnWriteArrayList<String>();
