@@ -8,7 +8,7 @@ import sys.storage.raft.core.message.Envelope;
 import sys.storage.raft.core.message.Message.SnapshotChunk;
 
 /**
- * The snapshot chunks that a link has accepted, and that its peer has not read yet. Heartbeats
+ * The snapshot chunks that a link has accepted, and whose answers are not overdue yet. Heartbeats
  * overtake a slow chunk on their own connection, so the core takes the chunk for lost. Its copies
  * would fill the path. Thread-safe.
  */
@@ -20,7 +20,7 @@ final class ChunksInTransit {
     }
   }
 
-  /** Tells for each chunk whether it is still on its way. */
+  /** Tells for each chunk whether it or its answer is still on its way. */
   private final Map<Key, BooleanSupplier> chunks = new ConcurrentHashMap<>();
 
   /** Records a chunk that is about to be queued. Returns false if a copy is still on its way. */
@@ -31,7 +31,9 @@ final class ChunksInTransit {
 
   void written(List<SnapshotChunk> written, PeerConnector.Connection connection, long nowNanos) {
     for (SnapshotChunk chunk : written) {
-      chunks.put(new Key(chunk), () -> connection.isDelivering(nowNanos));
+      Delivery delivery = connection.follow(nowNanos);
+      chunks.put(
+          new Key(chunk), () -> connection.isOpen() && !delivery.isOverdue(System.nanoTime()));
     }
   }
 

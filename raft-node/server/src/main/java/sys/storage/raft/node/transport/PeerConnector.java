@@ -317,6 +317,10 @@ final class PeerConnector implements AutoCloseable {
       return isOpen() && !pongs.hasArrived(writtenNanos);
     }
 
+    Delivery follow(long writtenNanos) {
+      return pongs.follow(writtenNanos);
+    }
+
     String whyClosed() {
       return watch.verdict().orElse("the peer closed the connection");
     }

@@ -2,6 +2,8 @@ package sys.storage.raft.node.transport;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.eclipse.jetty.websocket.api.Session;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +21,7 @@ public class PongListener implements Session.Listener.AutoDemanding {
 
   private final Duration silenceLimit;
   private final Runnable whenDead;
+  private final Queue<Delivery> unconfirmed = new ConcurrentLinkedQueue<>();
 
   /** When the latest answered ping was sent. */
   private volatile long confirmedNanos = System.nanoTime();
@@ -41,7 +44,17 @@ public class PongListener implements Session.Listener.AutoDemanding {
   public void onWebSocketPong(ByteBuffer payload) {
     if (payload.remaining() == Long.BYTES) {
       confirmedNanos = payload.getLong(payload.position());
+      while (!unconfirmed.isEmpty() && hasArrived(unconfirmed.element().writtenNanos())) {
+        unconfirmed.remove().arrived(System.nanoTime());
+      }
     }
+  }
+
+  /** Follows the bytes that had been written by that time. Call it in the order of the writes. */
+  final Delivery follow(long writtenNanos) {
+    var delivery = new Delivery(writtenNanos);
+    unconfirmed.add(delivery);
+    return delivery;
   }
 
   /** Whether the peer has read everything that had been written to the socket by that time. */
