@@ -4,7 +4,17 @@ import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Sends an HTTP request and reads the whole response, with limits on time and size. The JDK's own
@@ -12,14 +22,21 @@ import java.time.Duration;
  */
 public final class Exchange {
 
+  /**
+   * The extra time to wait for the JDK's timeout. That timeout fires at the same moment as the
+   * caller's, or a little later on a busy machine.
+   */
+  private static final long VERDICT_MILLIS = 1_000;
+
+  private static final ExecutorService PLATFORM_THREADS =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("raft-http-", 0).factory());
+
   private Exchange() {}
 
   /**
    * Sends a request and blocks until the whole response has arrived. Thread-safe.
    *
-   * @param limit the time limit, up to the last byte of the response. It cannot interrupt the
-   *     lookup of a host name, and the JDK waits for the headers again if it repeats a GET on a new
-   *     connection
+   * @param limit the time limit, up to the last byte of the response
    * @param maxBytes the maximum size of the response body
    * @throws java.net.ConnectException if the connection failed, so nothing was sent
    * @throws java.net.http.HttpConnectTimeoutException if connecting timed out, so nothing was sent
@@ -32,24 +49,57 @@ public final class Exchange {
     if (maxBytes < 0) {
       throw new IllegalArgumentException("maxBytes %d is below 0".formatted(maxBytes));
     }
-    long begunNanos = System.nanoTime();
+    var begun = new AtomicBoolean();
+    HttpRequest timed = timed(request, limit);
+    Future<HttpResponse<byte[]>> answer =
+        inBackground(
+            () ->
+                http.send(
+                    timed,
+                    unused -> {
+                      begun.set(true);
+                      return new LimitedBody(maxBytes);
+                    }));
     try {
-      // sendAsync would deliver its result through the JVM's common pool. On two cores, that pool
-      // has one thread, which any task of the application may block.
-      return http.send(
-          timed(request, limit), unused -> new LimitedBody(maxBytes, limit, begunNanos));
-    } catch (IOException e) {
-      // The JDK wraps the failure in a copy, which may have a less specific type.
-      throw e.getCause() instanceof IOException original ? original : e;
-    } catch (IllegalArgumentException e) {
-      // The JDK reports some malformed headers of a response in this way.
-      throw new IOException("the request failed", e);
+      try {
+        return answer.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+      } catch (TimeoutException e) {
+        if (begun.get()) {
+          throw e;
+        }
+        return answer.get(VERDICT_MILLIS, TimeUnit.MILLISECONDS);
+      }
+    } catch (TimeoutException e) {
+      throw new HttpTimeoutException(
+          "no complete response within %d ms".formatted(limit.toMillis()));
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof IOException failure) {
+        // The JDK wraps the failure in a copy, which may have a less specific type.
+        throw failure.getCause() instanceof IOException original ? original : failure;
+      }
+      throw new IOException("the request failed", e.getCause());
+    } finally {
+      answer.cancel(true);
     }
   }
 
-  /** Sets the JDK's timeout, which also reports whether a connection was established. */
+  /**
+   * Runs a call on another thread, so that the caller can give up even during a DNS lookup. The
+   * JDK's {@code sendAsync} would need the JVM's common pool, which the application may block. The
+   * application may block the carriers of virtual threads too, so only a virtual caller gets one.
+   */
+  private static <T> Future<T> inBackground(Callable<T> call) {
+    if (!Thread.currentThread().isVirtual()) {
+      return PLATFORM_THREADS.submit(call);
+    }
+    var task = new FutureTask<>(call);
+    Thread.startVirtualThread(task);
+    return task;
+  }
+
+  /** Adds the JDK's timeout, which unlike ours reports whether a connection was established. */
   private static HttpRequest timed(HttpRequest request, Duration limit) {
-    return request.timeout().filter(own -> own.compareTo(limit) <= 0).isPresent()
+    return request.timeout().isPresent()
         ? request
         : HttpRequest.newBuilder(request, (name, value) -> true).timeout(limit).build();
   }

@@ -8,16 +8,24 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
 import java.net.ServerSocket;
+import java.net.SocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
+import java.net.http.HttpTimeoutException;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import sys.storage.harness.patience.Patience;
 
 class ExchangeTest {
@@ -39,6 +47,57 @@ class ExchangeTest {
       for (SocketChannel channel : waiting) {
         channel.close();
       }
+    }
+  }
+
+  /** Like the lookup of a host name, a proxy selector blocks where the JDK's timeout cannot act. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aBlockedLookupTimesOut(boolean virtualCaller) throws Exception {
+    var proxies = new CompletableFuture<List<Proxy>>();
+    var blocked =
+        new ProxySelector() {
+          @Override
+          public List<Proxy> select(URI uri) {
+            return proxies.join();
+          }
+
+          @Override
+          public void connectFailed(URI uri, SocketAddress proxy, IOException failure) {}
+        };
+    HttpClient http = HttpClient.newBuilder().proxy(blocked).build();
+    var request = HttpRequest.newBuilder(UnreliableServer.nobody()).build();
+    var call = new FutureTask<>(() -> Exchange.send(http, request, LIMIT, 100));
+    try {
+      (virtualCaller ? Thread.ofVirtual() : Thread.ofPlatform()).start(call);
+      assertThat(call)
+          .failsWithin(Patience.stretched(Duration.ofSeconds(10)))
+          .withThrowableThat()
+          .withCauseExactlyInstanceOf(HttpTimeoutException.class);
+    } finally {
+      proxies.complete(List.of(Proxy.NO_PROXY));
+      http.shutdownNow();
+    }
+  }
+
+  @Test
+  void aTimeoutClosesTheConnection() throws Exception {
+    var closed = new CompletableFuture<Boolean>();
+    UnreliableServer.Reaction stall =
+        (request, client) -> {
+          try {
+            UnreliableServer.stallInTheBody("a body").to(request, client);
+          } finally {
+            closed.complete(true);
+          }
+        };
+    Duration limit = Patience.stretched(Duration.ofSeconds(2));
+    try (HttpClient http = HttpClient.newHttpClient();
+        var server = new UnreliableServer().then(stall)) {
+      var request = HttpRequest.newBuilder(server.uri()).build();
+      assertThatThrownBy(() -> Exchange.send(http, request, limit, 100))
+          .isInstanceOf(HttpTimeoutException.class);
+      assertThat(closed).succeedsWithin(limit.multipliedBy(5));
     }
   }
 
