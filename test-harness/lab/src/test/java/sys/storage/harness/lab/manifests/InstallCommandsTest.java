@@ -2,6 +2,7 @@ package sys.storage.harness.lab.manifests;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -127,6 +128,14 @@ class InstallCommandsTest {
     succeed("sed -i 's|raftcluster.invalid|example.com|' manifests/operator/kustomization.yaml");
     assertThat(succeed("make -s deploy-operator"))
         .contains("image: example.com/raft-operator:latest\nimagePullPolicy: IfNotPresent");
+  }
+
+  @Test
+  void theRealKustomizeAllowsPullsUnderANameThatNoRegistryHas() throws Exception {
+    assumeThat(succeed("rm tools/kubectl; command -v kubectl || true")).contains("kubectl");
+    assertThat(succeed("kubectl kustomize manifests"))
+        .containsPattern(
+            "image: raftcluster.invalid/raft-operator:latest\\s+imagePullPolicy: IfNotPresent");
   }
 
   @Test
