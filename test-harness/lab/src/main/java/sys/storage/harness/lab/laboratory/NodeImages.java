@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks which images the Kubernetes nodes list in their status. */
-final class NodeImages {
+public final class NodeImages {
 
   /** Images with this prefix are in no registry, so a Kubernetes node must already have them. */
   private static final String LOCAL = "local/";
@@ -41,8 +41,11 @@ final class NodeImages {
     }
   }
 
-  private static boolean has(Node node, String image) {
+  /** Whether a Kubernetes node lists the image, with or without Docker Hub's prefix. */
+  public static boolean has(Node node, String image) {
     return node.getStatus().getImages().stream()
+        // An image has no names once a newer build has taken its tag.
+        .filter(listed -> listed.getNames() != null)
         .flatMap(listed -> listed.getNames().stream())
         .anyMatch(name -> name.equals(image) || name.equals(DEFAULT_REGISTRY + image));
   }

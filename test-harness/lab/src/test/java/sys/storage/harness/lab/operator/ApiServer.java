@@ -17,6 +17,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import sys.storage.harness.kubernetes.LocalKubernetes;
 import sys.storage.harness.kubernetes.kubelet.ImageCatalog;
+import sys.storage.harness.lab.laboratory.NodeImages;
 import sys.storage.harness.lab.laboratory.Programs;
 import sys.storage.harness.lab.laboratory.ResourceDefinition;
 import sys.storage.harness.patience.Eventually;
@@ -53,10 +54,7 @@ record ApiServer(String name, KubernetesClient client) {
 
   boolean hasImage(String image) {
     return equals(Embedded.SERVER)
-        || client.nodes().list().getItems().stream()
-            .flatMap(node -> node.getStatus().getImages().stream())
-            .flatMap(listed -> listed.getNames().stream())
-            .anyMatch(name -> name.endsWith(image));
+        || client.nodes().list().getItems().stream().anyMatch(node -> NodeImages.has(node, image));
   }
 
   /** A namespace of its own for one test; all go at the end. */
