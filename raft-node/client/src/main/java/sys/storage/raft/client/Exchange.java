@@ -97,9 +97,9 @@ public final class Exchange {
     return task;
   }
 
-  /** Adds the JDK's timeout, which unlike ours reports whether a connection was established. */
+  /** Sets the JDK's timeout, which unlike ours reports whether a connection was established. */
   private static HttpRequest timed(HttpRequest request, Duration limit) {
-    return request.timeout().isPresent()
+    return request.timeout().filter(own -> own.compareTo(limit) <= 0).isPresent()
         ? request
         : HttpRequest.newBuilder(request, (name, value) -> true).timeout(limit).build();
   }

@@ -43,6 +43,10 @@ class ExchangeTest {
         assertThatThrownBy(() -> Exchange.send(http, to(full), LIMIT, 100))
             .isInstanceOf(HttpConnectTimeoutException.class);
       }
+      var withLongerTimeout =
+          HttpRequest.newBuilder(to(full).uri()).timeout(Duration.ofSeconds(10)).build();
+      assertThatThrownBy(() -> Exchange.send(http, withLongerTimeout, LIMIT, 100))
+          .isInstanceOf(HttpConnectTimeoutException.class);
     } finally {
       for (SocketChannel channel : waiting) {
         channel.close();
