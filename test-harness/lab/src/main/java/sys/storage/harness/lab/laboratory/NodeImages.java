@@ -41,7 +41,7 @@ public final class NodeImages {
     }
   }
 
-  /** Whether a Kubernetes node lists the image, with or without Docker Hub's prefix. */
+  /** Returns true if the Kubernetes node has the image. Container runtimes may add docker.io/. */
   public static boolean has(Node node, String image) {
     return node.getStatus().getImages().stream()
         // An image has no names once a newer build has taken its tag.
