@@ -7,7 +7,7 @@ import sys.storage.raft.client.admin.TransferProgress;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 
 /** Loads a snapshot of the primary by proposing it, part by part, to the standby's own log. */
-final class PrimarySnapshotLoader implements AutoCloseable {
+public final class PrimarySnapshotLoader implements AutoCloseable {
 
   private static final int SMALLEST_PART_BYTES = 64 << 10;
   private static final int LARGEST_PART_BYTES = 1 << 20;
@@ -25,7 +25,7 @@ final class PrimarySnapshotLoader implements AutoCloseable {
   private long offset;
   private int partBytes = SMALLEST_PART_BYTES;
 
-  PrimarySnapshotLoader(LocalClusterAccess cluster, PrimaryClient.Snapshot snapshot) {
+  public PrimarySnapshotLoader(LocalClusterAccess cluster, PrimaryClient.Snapshot snapshot) {
     this.cluster = cluster;
     this.snapshot = snapshot;
     this.id = cluster.newId();
@@ -37,7 +37,7 @@ final class PrimarySnapshotLoader implements AutoCloseable {
    *
    * @return whether anything is left
    */
-  boolean advance() throws IOException, InterruptedException {
+  public boolean advance() throws IOException, InterruptedException {
     long left = snapshot.bodyBytes() - offset;
     if (left == 0) {
       cluster.execute(
@@ -56,7 +56,7 @@ final class PrimarySnapshotLoader implements AutoCloseable {
     return true;
   }
 
-  String progress() {
+  public String progress() {
     return "loading a snapshot of the primary: "
         + TransferProgress.after(cluster.nanos() - begunNanos, offset, snapshot.bodyBytes())
             .describe();

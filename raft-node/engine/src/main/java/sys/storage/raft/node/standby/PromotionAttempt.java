@@ -10,10 +10,10 @@ import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 
 /** One attempt of a standby's leader to complete a promotion. Not thread-safe. */
-final class PromotionAttempt {
+public final class PromotionAttempt {
 
   /** How long a standby waits before it may take over without the primary's consent. */
-  static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+  public static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /** The standby catches up for at most this long before it asks the primary to stop writes. */
   private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -35,7 +35,7 @@ final class PromotionAttempt {
    */
   private Optional<UUID> endedEpoch = Optional.empty();
 
-  PromotionAttempt(LocalClusterAccess cluster, long roleVersion) {
+  public PromotionAttempt(LocalClusterAccess cluster, long roleVersion) {
     this.cluster = cluster;
     this.roleVersion = roleVersion;
     this.begunNanos = cluster.nanos();
@@ -72,7 +72,7 @@ final class PromotionAttempt {
             && cluster.nanos() - firstOfThoseCallsNanos > PATIENCE_NANOS;
   }
 
-  void complete(boolean hasAccess) throws IOException, InterruptedException {
+  public void complete(boolean hasAccess) throws IOException, InterruptedException {
     cluster.execute(
         new StandbyCommand.TakeOver(
             roleVersion, cluster.id(), cluster.newId(), cluster.wallNanos(), hasAccess));

@@ -12,7 +12,7 @@ import java.util.UUID;
  * standby has replicated up to that index, it has every write that was acknowledged before it sent
  * the request. Thread-safe.
  */
-final class ReplicationLag {
+public final class ReplicationLag {
 
   private static final int MAX_SAMPLES = 1_000;
 
@@ -30,7 +30,7 @@ final class ReplicationLag {
   }
 
   /** Notes where the primary was when it was asked. An etcd's index is its revision. */
-  synchronized void confirmed(UUID epoch, long index, long revision, long askedMillis) {
+  public synchronized void confirmed(UUID epoch, long index, long revision, long askedMillis) {
     primaryRevision = revision;
     if (waiting.size() == MAX_SAMPLES) {
       waiting.removeLast();
@@ -41,14 +41,14 @@ final class ReplicationLag {
   /**
    * Returns the latest time at which the primary had no entry after the index, if that is known.
    */
-  synchronized OptionalLong currentAt(UUID epoch, long index) {
+  public synchronized OptionalLong currentAt(UUID epoch, long index) {
     return waiting.stream()
         .filter(sample -> sample.epoch.equals(epoch) && sample.index <= index)
         .mapToLong(Sample::askedMillis)
         .max();
   }
 
-  synchronized void copied(UUID epoch, long index) {
+  public synchronized void copied(UUID epoch, long index) {
     currentAtMillis = currentAt(epoch, index).orElse(currentAtMillis);
     waiting.removeIf(sample -> !sample.epoch.equals(epoch) || sample.index <= index);
   }
@@ -59,12 +59,12 @@ final class ReplicationLag {
    * @param recordedMillis when the standby was last up to date, as recorded in the log by previous
    *     leaders; 0 if nothing is recorded
    */
-  synchronized Optional<Long> millis(long recordedMillis, long nowMillis) {
+  public synchronized Optional<Long> millis(long recordedMillis, long nowMillis) {
     long since = Math.max(currentAtMillis, recordedMillis);
     return since == 0 ? Optional.empty() : Optional.of(Math.max(0, nowMillis - since));
   }
 
-  synchronized long revisions(long ownRevision) {
+  public synchronized long revisions(long ownRevision) {
     return Math.max(0, primaryRevision - ownRevision);
   }
 }

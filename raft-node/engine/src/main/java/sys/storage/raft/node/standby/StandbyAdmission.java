@@ -1,7 +1,6 @@
 package sys.storage.raft.node.standby;
 
 import java.util.Optional;
-import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.member.Admission;
@@ -98,7 +97,7 @@ public final class StandbyAdmission implements Admission {
   public boolean followsEtcd() {
     Lineage lineage = state.lineage();
     return (lineage.role().copies() || isNewStandby(lineage))
-        && access.get().map(PrimaryAccess::leadsToEtcd).orElseGet(lineage::followsEtcd);
+        && Primary.of(lineage, access.get()) instanceof Primary.Etcd;
   }
 
   @Override

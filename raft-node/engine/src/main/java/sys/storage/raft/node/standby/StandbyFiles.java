@@ -90,12 +90,12 @@ public final class StandbyFiles implements StandbyStorage {
   }
 
   /** The address at which this member has found the followed etcd listening, if any. */
-  Optional<String> readSharedPort() throws IOException {
+  public Optional<String> readSharedPort() throws IOException {
     Path file = directory.resolve(SHARED_PORT);
     return Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
   }
 
-  void writeSharedPort(Optional<String> address) throws IOException {
+  public void writeSharedPort(Optional<String> address) throws IOException {
     Path file = directory.resolve(SHARED_PORT);
     if (address.isPresent()) {
       replace(file, out -> out.write(address.get().getBytes(StandardCharsets.UTF_8)));
@@ -181,7 +181,7 @@ public final class StandbyFiles implements StandbyStorage {
     }
   }
 
-  Path etcdDownload() {
+  public Path etcdDownload() {
     return directory.resolve("etcd-snapshot.tmp");
   }
 

@@ -22,7 +22,7 @@ import sys.storage.raft.node.state.read.ReadableState;
  *
  * <p>One thread calls {@link #step}. Any thread may read the status.
  */
-public final class StandbyReplicator implements Replicator {
+public final class StandbyReplicator implements AutoCloseable {
 
   /**
    * The pause between requests while the primary is being written to. It lets writes accumulate
@@ -55,7 +55,6 @@ public final class StandbyReplicator implements Replicator {
     this.nextLoadNanos = cluster.nanos();
   }
 
-  @Override
   public Copying status() {
     Report last = report;
     long recorded = state.lineage().position().map(ReplicationPosition::currentAtMillis).orElse(0L);

@@ -1,4 +1,4 @@
-/** Tests of the leader's care for leases, without a cluster. */
+/** Tests of the replication between clusters. */
 @NullMarked
 package sys.storage.raft.node.standby;
 

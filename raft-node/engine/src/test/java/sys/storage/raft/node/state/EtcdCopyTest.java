@@ -101,7 +101,7 @@ class EtcdCopyTest {
     standby.copy(batchOf(11, 11, 12, 14, 13));
 
     assertThat(standby.revision()).isEqualTo(12);
-    assertThat(state.lineage().copiesEtcd()).isTrue();
+    assertThat(state.lineage().canExtendEtcdCopy()).isTrue();
   }
 
   @Test
@@ -168,7 +168,7 @@ class EtcdCopyTest {
     standby.copy(12, List.of(created("k11", 12, 1, 0)));
     seal();
     assertThat(state.lineage().isSealed()).isFalse();
-    assertThat(state.lineage().followsEtcd()).isTrue();
+    assertThat(state.lineage().hasEtcdCopy()).isTrue();
 
     standby.load(snapshot(CLUSTER, 12));
     seal();
@@ -180,7 +180,7 @@ class EtcdCopyTest {
     standby.copy(
         11, List.of(created("a", 11, 0, 0).toBuilder().setType(Event.EventType.DELETE).build()));
 
-    assertThat(state.lineage().copiesEtcd()).isFalse();
+    assertThat(state.lineage().canExtendEtcdCopy()).isFalse();
     assertThat(standby.revision()).isEqualTo(10);
   }
 
@@ -292,7 +292,7 @@ class EtcdCopyTest {
   void aRestoredBackupOfASealedCopySkipsRevisions() {
     seal();
     log.goOnBy(ReplicatedSettings.ofNewCluster(HistoryLimits.DEFAULTS, WALL_NANOS).fromBackup());
-    assertThat(state.lineage().followsEtcd()).isFalse();
+    assertThat(state.lineage().hasEtcdCopy()).isFalse();
 
     force();
 

@@ -11,9 +11,9 @@ import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.node.etcd.ResponseHeaders;
 import sys.storage.raft.node.etcdlink.GrpcEtcdClient;
 import sys.storage.raft.node.member.UncaughtErrors;
-import sys.storage.raft.node.standby.EtcdClient;
-import sys.storage.raft.node.standby.EtcdComparison;
 import sys.storage.raft.node.standby.PrimaryClient;
+import sys.storage.raft.node.standby.etcd.EtcdClient;
+import sys.storage.raft.node.standby.etcd.EtcdComparison;
 
 /**
  * A comparison with an etcd on a thread of its own. It ends when its caller no longer asks for it,

@@ -21,7 +21,8 @@ import sys.storage.raft.node.admin.AdminPreconditions;
 import sys.storage.raft.node.etcdlink.GrpcEtcdClient;
 import sys.storage.raft.node.move.AccessVersions;
 import sys.storage.raft.node.problem.ProblemException;
-import sys.storage.raft.node.standby.EtcdComparison;
+import sys.storage.raft.node.standby.Primary;
+import sys.storage.raft.node.standby.etcd.EtcdComparison;
 import sys.storage.raft.node.standbylink.StandbyLink;
 import sys.storage.raft.node.state.read.ReadableState;
 
@@ -68,12 +69,10 @@ public final class EtcdMoveRoutes implements AutoCloseable {
           "%d other comparisons are running, and one must end first".formatted(MOST_COMPARISONS));
     }
     ReadableState state = link.cluster().state();
-    boolean isCopy =
-        state.lineage().role().copies()
-            && link.access().filter(PrimaryAccess::leadsToEtcd).isPresent();
+
     var started =
         new BackgroundComparison(
-            new EtcdComparison(state, System::nanoTime, isCopy),
+            new EtcdComparison(state, System::nanoTime, link.admission().followsEtcd()),
             request.etcd().orElseGet(this::followedEtcd),
             request.clusterId());
     started.start();
@@ -125,13 +124,12 @@ public final class EtcdMoveRoutes implements AutoCloseable {
   }
 
   private PrimaryAccess followedEtcd() {
-    return link.access()
-        .filter(PrimaryAccess::leadsToEtcd)
-        .orElseThrow(
-            () ->
-                notYet(
-                    preconditions.node().self().name()
-                        + " has no access to an etcd: see raft-node etcd follow --help"));
+    if (link.primary() instanceof Primary.Etcd(var access) && access.isPresent()) {
+      return access.get();
+    }
+    throw notYet(
+        preconditions.node().self().name()
+            + " has no access to an etcd: see raft-node etcd follow --help");
   }
 
   private static ProblemException notYet(String detail) {

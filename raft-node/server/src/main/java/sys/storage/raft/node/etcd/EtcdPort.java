@@ -23,7 +23,7 @@ import sys.storage.raft.node.http.StartupGate;
 import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.memory.MemoryAccount;
-import sys.storage.raft.node.standby.SharedEtcdPort;
+import sys.storage.raft.node.standby.etcd.SharedEtcdPort;
 import sys.storage.raft.node.state.auth.Tokens;
 import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.store.Store;

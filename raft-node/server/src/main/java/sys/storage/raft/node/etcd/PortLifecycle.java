@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.member.NodeView;
-import sys.storage.raft.node.standby.SharedEtcdPort;
+import sys.storage.raft.node.standby.etcd.SharedEtcdPort;
 
 /**
  * Opens the port when the node joins a cluster, and closes it when the member is removed. A node

@@ -12,8 +12,8 @@ import sys.storage.raft.etcd.api.WatchGrpc;
 import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
 import sys.storage.raft.node.etcd.EtcdOnlyCalls;
-import sys.storage.raft.node.standby.EtcdClient.Probe;
-import sys.storage.raft.node.standby.EtcdClient.Probe.Outcome;
+import sys.storage.raft.node.standby.etcd.EtcdClient.Probe;
+import sys.storage.raft.node.standby.etcd.EtcdClient.Probe.Outcome;
 
 /**
  * Finds out who answers at some URLs. It opens a watch, because that is the one call to which every

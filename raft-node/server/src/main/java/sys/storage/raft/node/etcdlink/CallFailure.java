@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.SSLHandshakeException;
 import sys.storage.raft.node.etcd.EtcdOnlyCalls;
-import sys.storage.raft.node.standby.EtcdClient;
 import sys.storage.raft.node.standby.PrimaryClient;
+import sys.storage.raft.node.standby.etcd.EtcdClient;
 
 /** The status with which a call to one endpoint failed, and what to do about it. */
 final class CallFailure extends IOException {

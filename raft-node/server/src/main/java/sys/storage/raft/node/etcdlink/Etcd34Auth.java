@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import sys.storage.raft.etcd.api.MaintenanceGrpc;
 import sys.storage.raft.etcd.api.StatusRequest;
-import sys.storage.raft.node.standby.EtcdClient;
 import sys.storage.raft.node.standby.PrimaryClient;
+import sys.storage.raft.node.standby.etcd.EtcdClient;
 
 /** Finds out from etcd 3.4 what later releases tell through AuthStatus. Thread-safe. */
 final class Etcd34Auth implements AutoCloseable {

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import sys.storage.raft.node.standby.EtcdClient;
 import sys.storage.raft.node.standby.PrimaryClient;
+import sys.storage.raft.node.standby.etcd.EtcdClient;
 
 /** Stays with one endpoint of etcd until it fails, and then tries the others. Thread-safe. */
 final class EtcdEndpoints implements AutoCloseable {

@@ -42,8 +42,8 @@ import sys.storage.raft.etcd.api.MemberListResponse;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.ResponseHeader;
-import sys.storage.raft.node.standby.EtcdClient;
 import sys.storage.raft.node.standby.PrimaryClient;
+import sys.storage.raft.node.standby.etcd.EtcdClient;
 
 /** Calls an etcd cluster of release 3.4 or later over gRPC. Thread-safe. */
 public final class GrpcEtcdClient implements EtcdClient, AutoCloseable {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Queue;
 import sys.storage.raft.etcd.api.Event;
 import sys.storage.raft.etcd.api.WatchResponse;
-import sys.storage.raft.node.standby.EtcdClient;
-import sys.storage.raft.node.standby.EtcdClient.Revision;
+import sys.storage.raft.node.standby.etcd.EtcdClient;
+import sys.storage.raft.node.standby.etcd.EtcdClient.Revision;
 
 /** Turns watch responses into whole revisions. A fragment may end in the middle of a revision. */
 final class RevisionAssembler {

@@ -10,7 +10,7 @@ import sys.storage.raft.etcd.api.WatchCreateRequest;
 import sys.storage.raft.etcd.api.WatchGrpc;
 import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
-import sys.storage.raft.node.standby.EtcdClient;
+import sys.storage.raft.node.standby.etcd.EtcdClient;
 
 /** A watch of all of etcd's keys. */
 final class RevisionWatch implements EtcdClient.Watch {

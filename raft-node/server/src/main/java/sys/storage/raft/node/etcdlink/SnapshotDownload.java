@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import sys.storage.raft.etcd.api.MaintenanceGrpc;
 import sys.storage.raft.etcd.api.SnapshotRequest;
 import sys.storage.raft.etcd.api.SnapshotResponse;
-import sys.storage.raft.node.standby.EtcdClient;
+import sys.storage.raft.node.standby.etcd.EtcdClient;
 
 /** The bytes of a snapshot, as they arrive from etcd. */
 final class SnapshotDownload extends InputStream {

@@ -14,7 +14,7 @@ import sys.storage.raft.node.etcd.PortBinding;
 import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.page.MemberFeed;
 import sys.storage.raft.node.settings.NodeSettings;
-import sys.storage.raft.node.standby.SharedEtcdPort;
+import sys.storage.raft.node.standby.etcd.SharedEtcdPort;
 import sys.storage.raft.node.tls.NodeTls;
 
 /**

@@ -6,33 +6,28 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.admin.PrimaryAccess;
-import sys.storage.raft.client.admin.PromotionMode;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
-import sys.storage.raft.node.etcdlink.GrpcEtcdClient;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.UncaughtErrors;
-import sys.storage.raft.node.standby.DownloadedEtcdSnapshots;
-import sys.storage.raft.node.standby.EtcdReplicator;
 import sys.storage.raft.node.standby.Fencing;
 import sys.storage.raft.node.standby.MemberClusterAccess;
-import sys.storage.raft.node.standby.PrimaryClient;
-import sys.storage.raft.node.standby.Replicator;
+import sys.storage.raft.node.standby.Primary;
 import sys.storage.raft.node.standby.StandbyAdmission;
 import sys.storage.raft.node.standby.StandbyFiles;
-import sys.storage.raft.node.standby.StandbyReplicator;
 import sys.storage.raft.node.standby.StoredPrimaryAccess;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.tls.StandbyClientTls;
 
 /**
- * A member's thread for calls to another cluster. The leader of a standby runs a {@link
- * Replicator}. After a promotion without a hand-over, every member that has the former primary's
+ * A member's thread for calls to another cluster. The leader of a standby copies through a {@link
+ * PrimaryLink}. After a promotion without a hand-over, every member that has the former primary's
  * endpoints and credentials fences that cluster.
  */
 public final class StandbyLink implements AutoCloseable {
@@ -50,14 +45,15 @@ public final class StandbyLink implements AutoCloseable {
   private final StandbyFiles files;
   private final Semaphore wake = new Semaphore(0);
   private final Thread thread;
-  private volatile Optional<Replicator> copier = Optional.empty();
-  private volatile Optional<HttpPrimaryClient> primary = Optional.empty();
-  private volatile Optional<GrpcEtcdClient> etcd = Optional.empty();
+  private final ClusterLink toCluster;
+  private final EtcdLink toEtcd;
   private String logged = "";
 
   public StandbyLink(MemberClusterAccess cluster, StandbyFiles files) {
     this.cluster = cluster;
     this.files = files;
+    this.toCluster = new ClusterLink(cluster);
+    this.toEtcd = new EtcdLink(cluster, files);
     this.access = new StoredPrimaryAccess(cluster.node(), files);
     this.admission = new StandbyAdmission(cluster.node(), cluster.state(), access);
     this.thread = Thread.ofVirtual().name("standby").unstarted(UncaughtErrors.reporting(this::run));
@@ -78,9 +74,15 @@ public final class StandbyLink implements AutoCloseable {
     return cluster;
   }
 
-  /** The primary's endpoints and credentials, if this member has them. */
-  public Optional<PrimaryAccess> access() {
-    return access.get();
+  public Primary primary() {
+    return Primary.of(cluster.state().lineage(), access.get());
+  }
+
+  private PrimaryLink linkTo(Primary primary) {
+    return switch (primary) {
+      case Primary.Cluster _ -> toCluster;
+      case Primary.Etcd _ -> toEtcd;
+    };
   }
 
   public StandbyStatus status() {
@@ -90,7 +92,7 @@ public final class StandbyLink implements AutoCloseable {
         lineage.standing().version(),
         lineage.epochs().number(),
         access.get().map(PrimaryAccess::version),
-        copier.filter(_ -> lineage.role().copies()).map(Replicator::status),
+        lineage.role().copies() ? linkTo(primary()).status() : Optional.empty(),
         lineage
             .promotion()
             .filter(_ -> lineage.standing().acceptsWrites())
@@ -135,7 +137,7 @@ public final class StandbyLink implements AutoCloseable {
       return Optional.of(
           "the leader has no access to the primary: call /admin/primary-access first");
     }
-    if (wanted.get().leadsToEtcd()) {
+    if (primary() instanceof Primary.Etcd) {
       return Fencing.objectionToFollowingEtcd(cluster.state());
     }
     try (var other = new HttpPrimaryClient(wanted.get(), Optional.empty())) {
@@ -145,10 +147,9 @@ public final class StandbyLink implements AutoCloseable {
 
   /** Explains why a switch from etcd must not begin. */
   public Optional<String> objectionToPromotion() {
-    return access
-        .get()
-        .filter(PrimaryAccess::leadsToEtcd)
-        .flatMap(_ -> Fencing.objectionToReplacingEtcd(cluster.state()));
+    return primary() instanceof Primary.Etcd
+        ? Fencing.objectionToReplacingEtcd(cluster.state())
+        : Optional.empty();
   }
 
   /**
@@ -156,13 +157,8 @@ public final class StandbyLink implements AutoCloseable {
    * effect at once.
    */
   public void reconsider() {
-    primary.ifPresent(HttpPrimaryClient::abort);
-    // Calls to etcd are useful in either role, and an aborted download would start from the
-    // beginning.
-    Optional<GrpcEtcdClient> open = etcd;
-    if (open.isPresent() && !access.get().equals(Optional.of(open.get().access()))) {
-      open.get().abort();
-    }
+    toCluster.reconsider(access.get());
+    toEtcd.reconsider(access.get());
     wake.release();
   }
 
@@ -174,8 +170,8 @@ public final class StandbyLink implements AutoCloseable {
     } catch (InterruptedException e) {
       log.debug("the member is stopping, which ends its calls to other clusters");
     } finally {
-      stopCopying();
-      disconnect();
+      toCluster.close();
+      toEtcd.close();
     }
   }
 
@@ -187,13 +183,14 @@ public final class StandbyLink implements AutoCloseable {
       if (lineage.role().copies() && core.filter(it -> it.role() == Role.LEADER).isPresent()) {
         return copy();
       }
-      stopCopying();
-      Optional<PrimaryClient> former = lineage.mustFenceFormer() ? connect() : Optional.empty();
-      if (former.isPresent()) {
-        Fencing.fence(cluster, former.get());
+      toEtcd.close();
+      if (lineage.mustFenceFormer()
+          && primary() instanceof Primary.Cluster(var former)
+          && former.isPresent()) {
+        toCluster.fence(former.get());
         log.info("the former primary accepts no more writes");
       } else {
-        disconnect();
+        toCluster.close();
       }
     } catch (IOException e) {
       logOnce("fencing", "the former primary is not fenced yet: " + e.getMessage());
@@ -202,20 +199,13 @@ public final class StandbyLink implements AutoCloseable {
   }
 
   private Duration copy() throws IOException, InterruptedException {
-    Optional<PrimaryAccess> toEtcd = access.get().filter(PrimaryAccess::leadsToEtcd);
-    // A copy of etcd is never promoted by the rules for a RaftCluster, whatever the access says.
-    Replicator running = replicator(toEtcd.isPresent() || cluster.state().lineage().followsEtcd());
-    Duration pause =
-        switch (running) {
-          case StandbyReplicator ofCluster -> ofCluster.step(connect(), access.promotionMode());
-          case EtcdReplicator ofEtcd ->
-              ofEtcd.step(
-                  toEtcd.isPresent() ? Optional.of(connectToEtcd(toEtcd.get())) : Optional.empty(),
-                  access.promotionMode() == PromotionMode.FORCED);
-        };
+    Primary primary = primary();
+    PrimaryLink running = linkTo(primary);
+    Stream.of(toCluster, toEtcd).filter(it -> !it.equals(running)).forEach(PrimaryLink::close);
+    Duration pause = running.copy(primary.access(), access.promotionMode());
     Lineage lineage = cluster.state().lineage();
     if (lineage.role().copies()) {
-      StandbyStatus.Copying status = running.status();
+      StandbyStatus.Copying status = running.status().orElseThrow();
       logOnce(
           status.state() + status.etcd().map(StandbyStatus.EtcdSwitch::step).orElse(""),
           "standby: " + status.message());
@@ -225,64 +215,10 @@ public final class StandbyLink implements AutoCloseable {
     return pause;
   }
 
-  private Replicator replicator(boolean ofEtcd) {
-    if (copier.filter(it -> (it instanceof EtcdReplicator) == ofEtcd).isEmpty()) {
-      stopCopying();
-      copier =
-          Optional.of(
-              ofEtcd
-                  ? new EtcdReplicator(cluster, new DownloadedEtcdSnapshots(cluster, files))
-                  : new StandbyReplicator(cluster));
-    }
-    return copier.orElseThrow();
-  }
-
   private void logOnce(String condition, String message) {
     if (!condition.equals(logged)) {
       logged = condition;
       log.info("{}", message);
-    }
-  }
-
-  private Optional<PrimaryClient> connect() throws IOException {
-    Optional<PrimaryAccess> wanted = access.get().filter(it -> !it.leadsToEtcd());
-    if (etcd.isPresent() || !wanted.equals(primary.map(HttpPrimaryClient::access))) {
-      disconnect();
-      primary =
-          wanted.isPresent()
-              ? Optional.of(new HttpPrimaryClient(wanted.get(), cluster.node().clusterId()))
-              : Optional.empty();
-    }
-    return primary.map(PrimaryClient.class::cast);
-  }
-
-  private GrpcEtcdClient connectToEtcd(PrimaryAccess wanted) throws IOException {
-    if (etcd.isEmpty() || !etcd.get().access().equals(wanted)) {
-      disconnect();
-      etcd = Optional.of(new GrpcEtcdClient(wanted));
-    }
-    return etcd.orElseThrow();
-  }
-
-  private void stopCopying() {
-    copier.ifPresent(Replicator::close);
-    copier = Optional.empty();
-  }
-
-  private void disconnect() {
-    // A method reference would load the client's classes in every member.
-    if (etcd.isPresent()) {
-      etcd.get().close();
-      etcd = Optional.empty();
-    }
-    Optional<HttpPrimaryClient> open = primary;
-    primary = Optional.empty();
-    try {
-      if (open.isPresent()) {
-        open.get().close();
-      }
-    } catch (IOException e) {
-      log.debug("cannot close the connections to the primary: {}", e.toString());
     }
   }
 

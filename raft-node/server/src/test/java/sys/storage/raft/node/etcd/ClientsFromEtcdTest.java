@@ -34,7 +34,7 @@ import sys.storage.raft.node.lease.Lessor;
 import sys.storage.raft.node.lease.StoredLeases;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.Scheduler;
-import sys.storage.raft.node.standby.EtcdClient.Probe;
+import sys.storage.raft.node.standby.etcd.EtcdClient.Probe;
 import sys.storage.raft.node.state.lineage.StandbyCodec;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 import sys.storage.raft.node.state.read.ReadableState;

@@ -40,9 +40,9 @@ import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.SnapshotResponse;
 import sys.storage.raft.etcd.api.WatchGrpc;
 import sys.storage.raft.etcd.api.WatchResponse;
-import sys.storage.raft.node.standby.EtcdClient;
-import sys.storage.raft.node.standby.EtcdClient.Probe.Outcome;
 import sys.storage.raft.node.standby.PrimaryClient;
+import sys.storage.raft.node.standby.etcd.EtcdClient;
+import sys.storage.raft.node.standby.etcd.EtcdClient.Probe.Outcome;
 
 class GrpcEtcdClientTest {
   private final ScriptedEtcd etcd = new ScriptedEtcd();

@@ -37,8 +37,8 @@ import sys.storage.raft.etcd.api.LeaseGrantRequest;
 import sys.storage.raft.etcd.api.LeaseGrpc;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.RangeRequest;
-import sys.storage.raft.node.standby.EtcdClient;
-import sys.storage.raft.node.standby.EtcdClient.Probe.Outcome;
+import sys.storage.raft.node.standby.etcd.EtcdClient;
+import sys.storage.raft.node.standby.etcd.EtcdClient.Probe.Outcome;
 import sys.storage.raft.node.testing.RealEtcd;
 import sys.storage.raft.node.tls.TestAuthority;
 

@@ -23,11 +23,11 @@ import sys.storage.raft.node.state.standby.EtcdBatch;
 class MoveMutantsTest {
   private static final Mutant.Change DROPS_A_REVISION =
       new Mutant.Change(
-          "sys.storage.raft.node.standby.EtcdCopier",
+          "sys.storage.raft.node.standby.etcd.EtcdCopier",
           List.of(new Edit.CallReplaced("copyBatch", "revision#3", "dropMarker")));
   private static final Mutant.Change FINDS_NO_DIFFERENCE =
       new Mutant.Change(
-          "sys.storage.raft.node.standby.EtcdComparison",
+          "sys.storage.raft.node.standby.etcd.EtcdComparison",
           List.of(new Edit.CallGives("conclude", "isEmpty", true)));
 
   @Test

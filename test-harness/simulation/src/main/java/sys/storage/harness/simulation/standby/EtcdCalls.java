@@ -14,7 +14,7 @@ import sys.storage.raft.etcd.api.AlarmMember;
 import sys.storage.raft.etcd.api.AlarmType;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeResponse;
-import sys.storage.raft.node.standby.EtcdClient;
+import sys.storage.raft.node.standby.etcd.EtcdClient;
 
 /** One member's calls to the {@link ModelEtcd}. They may fail, and take effect late or twice. */
 class EtcdCalls implements EtcdClient {

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
-import sys.storage.raft.node.standby.EtcdClient;
-import sys.storage.raft.node.standby.EtcdReplicator;
 import sys.storage.raft.node.standby.LocalClusterAccess;
 import sys.storage.raft.node.standby.PrimaryClient;
+import sys.storage.raft.node.standby.etcd.EtcdClient;
+import sys.storage.raft.node.standby.etcd.EtcdReplicator;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 

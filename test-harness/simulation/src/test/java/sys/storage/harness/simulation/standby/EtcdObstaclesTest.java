@@ -11,9 +11,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
-import sys.storage.raft.node.standby.EtcdClient;
 import sys.storage.raft.node.standby.Fencing;
 import sys.storage.raft.node.standby.PrimaryClient;
+import sys.storage.raft.node.standby.etcd.EtcdClient;
 
 /** What the leader does about an etcd that cannot simply be copied or replaced. */
 class EtcdObstaclesTest {

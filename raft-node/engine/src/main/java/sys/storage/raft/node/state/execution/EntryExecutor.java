@@ -177,7 +177,7 @@ public final class EntryExecutor implements AutoCloseable {
       case StandbyCommand.Copying copying ->
           standing.role().copies() ? copies.execute(copying, lineage) : lineage;
       case StandbyCommand.OfEtcd ofEtcd ->
-          lineage.copiesEtcd() ? afterEtcd(ofEtcd, entry) : lineage;
+          lineage.canExtendEtcdCopy() ? afterEtcd(ofEtcd, entry) : lineage;
     };
   }
 

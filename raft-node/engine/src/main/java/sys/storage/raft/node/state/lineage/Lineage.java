@@ -65,12 +65,12 @@ public record Lineage(
   }
 
   /** Whether the data is a copy of an etcd that further revisions can extend. */
-  public boolean copiesEtcd() {
-    return followsEtcd() && position.orElseThrow().index() != ReplicationPosition.CONTRADICTED;
+  public boolean canExtendEtcdCopy() {
+    return hasEtcdCopy() && position.orElseThrow().index() != ReplicationPosition.CONTRADICTED;
   }
 
   /** Whether this cluster has itself loaded etcd's data, unlike one restored from its backup. */
-  public boolean followsEtcd() {
+  public boolean hasEtcdCopy() {
     return etcd.isPresent()
         && position.filter(it -> it.index() != ReplicationPosition.UNKNOWN).isPresent();
   }

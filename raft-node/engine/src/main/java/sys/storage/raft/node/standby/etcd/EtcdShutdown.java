@@ -1,4 +1,4 @@
-package sys.storage.raft.node.standby;
+package sys.storage.raft.node.standby.etcd;
 
 import java.time.Duration;
 import java.util.Comparator;
@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import sys.storage.raft.node.standby.EtcdClient.Probe;
+import sys.storage.raft.node.standby.etcd.EtcdClient.Probe;
 
 /**
  * Decides when an etcd counts as shut down. Its alarm keeps it from accepting writes in any case,

@@ -1,9 +1,12 @@
-package sys.storage.raft.node.standby;
+package sys.storage.raft.node.standby.etcd;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import sys.storage.raft.node.standby.LocalClusterAccess;
+import sys.storage.raft.node.standby.PrimaryClient;
+import sys.storage.raft.node.standby.PrimarySnapshotLoader;
 import sys.storage.raft.node.state.lineage.EtcdSource;
 import sys.storage.raft.node.state.standby.DataTooLarge;
 
@@ -51,7 +54,7 @@ final class EtcdLoader implements AutoCloseable {
 
   /** Why a snapshot is needed, if one is. */
   Optional<String> reason() {
-    return cluster.state().lineage().copiesEtcd()
+    return cluster.state().lineage().canExtendEtcdCopy()
         ? request
         : Optional.of("the cluster has no usable copy of etcd");
   }

@@ -1,4 +1,4 @@
-package sys.storage.raft.node.standby;
+package sys.storage.raft.node.standby.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.Event;
+import sys.storage.raft.node.standby.LocalClusterAccess;
+import sys.storage.raft.node.standby.PrimaryClient;
 import sys.storage.raft.node.state.StateDriver;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.command.Key;

@@ -1,7 +1,8 @@
-package sys.storage.raft.node.standby;
+package sys.storage.raft.node.standby.etcd;
 
 import java.io.IOException;
 import java.util.function.Consumer;
+import sys.storage.raft.node.standby.PrimaryClient;
 import sys.storage.raft.node.state.standby.DataTooLarge;
 
 /** Gets snapshots of an etcd in the format that a standby loads. */

@@ -1,10 +1,11 @@
-package sys.storage.raft.node.standby;
+package sys.storage.raft.node.standby.etcd;
 
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raft.node.standby.StandbyFiles;
 
 /**
  * Leaves a port to the followed etcd until the take-over. Even during the switch, etcd must be able

@@ -1,4 +1,4 @@
-package sys.storage.raft.node.standby;
+package sys.storage.raft.node.standby.etcd;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -11,6 +11,11 @@ import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.remedy.Remedy;
+import sys.storage.raft.node.standby.Fencing;
+import sys.storage.raft.node.standby.LocalClusterAccess;
+import sys.storage.raft.node.standby.PrimaryClient;
+import sys.storage.raft.node.standby.PromotionAttempt;
+import sys.storage.raft.node.standby.ReplicationLag;
 import sys.storage.raft.node.state.lineage.ClusterRole;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.ReplicationPosition;
@@ -23,7 +28,7 @@ import sys.storage.raft.node.state.standby.DataTooLarge;
  *
  * <p>One thread calls {@link #step}. Any thread may read the status.
  */
-public final class EtcdReplicator implements Replicator {
+public final class EtcdReplicator implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(EtcdReplicator.class);
 
   /** Lets revisions accumulate into larger batches. */
@@ -70,7 +75,6 @@ public final class EtcdReplicator implements Replicator {
     this.preparation = new SwitchPreparation(cluster, loader);
   }
 
-  @Override
   public Copying status() {
     long reportedVersion = roleVersion;
     Report latest = report;

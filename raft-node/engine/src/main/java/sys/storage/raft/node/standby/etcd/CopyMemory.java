@@ -1,7 +1,8 @@
-package sys.storage.raft.node.standby;
+package sys.storage.raft.node.standby.etcd;
 
 import sys.storage.raft.etcd.api.Event;
 import sys.storage.raft.node.remedy.Remedy;
+import sys.storage.raft.node.standby.LocalClusterAccess;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Value;

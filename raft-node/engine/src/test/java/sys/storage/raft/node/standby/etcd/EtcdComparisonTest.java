@@ -1,4 +1,4 @@
-package sys.storage.raft.node.standby;
+package sys.storage.raft.node.standby.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

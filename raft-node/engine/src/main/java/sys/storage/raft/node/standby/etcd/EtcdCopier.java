@@ -1,4 +1,4 @@
-package sys.storage.raft.node.standby;
+package sys.storage.raft.node.standby.etcd;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -9,6 +9,8 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raft.node.standby.LocalClusterAccess;
+import sys.storage.raft.node.standby.ReplicationLag;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.lineage.EpochHistory;
@@ -146,7 +148,7 @@ final class EtcdCopier implements AutoCloseable {
     }
     propose(batch, version, EtcdRevisions.fromEtcd(watched));
     Lineage lineage = state.lineage();
-    if (lineage.followsEtcd() && !lineage.copiesEtcd()) {
+    if (lineage.hasEtcdCopy() && !lineage.canExtendEtcdCopy()) {
       log.warn("the copy of etcd is loaded again, because one of etcd's events contradicts it");
     }
     noteCopied();

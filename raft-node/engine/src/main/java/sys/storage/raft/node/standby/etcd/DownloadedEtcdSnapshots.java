@@ -1,4 +1,4 @@
-package sys.storage.raft.node.standby;
+package sys.storage.raft.node.standby.etcd;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,6 +10,9 @@ import java.util.function.Consumer;
 import sys.storage.raft.client.admin.TransferProgress;
 import sys.storage.raft.node.disk.PrivateFiles;
 import sys.storage.raft.node.etcdfile.EtcdConversion;
+import sys.storage.raft.node.standby.LocalClusterAccess;
+import sys.storage.raft.node.standby.PrimaryClient;
+import sys.storage.raft.node.standby.StandbyFiles;
 import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.state.standby.DataTooLarge;
 

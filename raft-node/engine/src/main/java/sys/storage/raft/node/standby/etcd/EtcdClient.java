@@ -1,4 +1,4 @@
-package sys.storage.raft.node.standby;
+package sys.storage.raft.node.standby.etcd;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +15,7 @@ import sys.storage.raft.etcd.api.Event;
 import sys.storage.raft.etcd.api.Permission;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeResponse;
+import sys.storage.raft.node.standby.PrimaryClient;
 
 /**
  * The calls that a member makes to an etcd cluster. Thread-safe.

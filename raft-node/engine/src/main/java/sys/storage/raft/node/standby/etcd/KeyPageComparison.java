@@ -1,4 +1,4 @@
-package sys.storage.raft.node.standby;
+package sys.storage.raft.node.standby.etcd;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;

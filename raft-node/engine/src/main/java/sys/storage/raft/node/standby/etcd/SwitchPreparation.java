@@ -1,10 +1,11 @@
-package sys.storage.raft.node.standby;
+package sys.storage.raft.node.standby.etcd;
 
 import java.io.IOException;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.admin.ComparisonStatus;
+import sys.storage.raft.node.standby.LocalClusterAccess;
 
 /** The checks of one switch that run while etcd still accepts writes. Not thread-safe. */
 final class SwitchPreparation implements AutoCloseable {
