@@ -273,6 +273,7 @@ lint-clients: ## check style and types of the Python, Go and JavaScript files of
 	@target/lint-clients/bin/python -m mypy --strict --cache-dir=target/lint-clients/cache test-harness/clients
 	@differences=$$(gofmt -d test-harness/clients) && [ -z "$$differences" ] || { echo "$$differences" >&2; exit 1; }
 	@cd test-harness/clients/robustness && go vet .
+	@cd test-harness/clients/sessions && go vet .
 	@node --check test-harness/clients/etcd3-tour.cjs
 
 .PHONY: test-etcd
@@ -283,12 +284,16 @@ test-etcd: build ## send the same commands and random requests to etcd and to a 
 	  -Dtest='EtcdSequencesTest,RealEtcdLinkTest,CertificateDirectoriesTest,AuthComparisonTest,EtcdRestorationTest,EtcdExportTest,Etcdctl*Test,GatewayComparisonTest,CoordinationTest' \
 	  -Detcd.bin='$(call absolute,$(ETCD_BIN))' -Detcd.sequences=$(SEQUENCES) -Detcd.seed=$(or $(ETCD_SEED),$(SEED),1)
 
-.PHONY: test-move
+.PHONY: go-sessions test-move
+go-sessions:
+	@command -v go >/dev/null || { echo "the tests with etcd's Go client need Go 1.26 or later: https://go.dev/doc/install" >&2; exit 2; }
+	@cd test-harness/clients/sessions && go build -o '$(CURDIR)/target/sessions' .
+
 test-move: SEEDS = 20
-test-move: build ## move from a running etcd and back, under load and kills: ETCD_BIN=FILE, ETCDUTL=FILE unless it is in the same directory, SEEDS=n, FIRST=x, SEED=x for one run
-	@[ -n "$(ETCD_BIN)" ] || { echo "test-move: set ETCD_BIN to the path of an etcd binary, version 3.6 or later" >&2; exit 2; }
+test-move: build go-sessions ## move from a running etcd and back, under load, kills, partitions, alarms and restores: ETCD_BIN=FILE, ETCDUTL=FILE unless it is in the same directory, SEEDS=n, FIRST=x, SEED=x for one run
+	@[ -n "$(ETCD_BIN)" ] || { echo "test-move: set ETCD_BIN to the path of an etcd binary, version 3.4 or later" >&2; exit 2; }
 	@$(TESTS) --report '^move: ' $(short_lived) -pl raft-node/server -am -Dgroups=etcd -Dexcluded.groups=real \
-	  -Dtest='LiveMoveTest$(if $(SEED),,$(comma)MoveMutantsTest)' \
+	  -Dtest='LiveMoveTest$(if $(SEED),,$(comma)MoveObstaclesTest$(comma)SwitchPauseTest$(comma)MoveMutantsTest)' \
 	  -Detcd.bin='$(call absolute,$(ETCD_BIN))' $(if $(ETCDUTL),-Detcdutl.bin='$(call absolute,$(ETCDUTL))') \
 	  -Dmove.first=$(or $(SEED),$(FIRST),1) -Dmove.seeds=$(if $(SEED),1,$(SEEDS))
 

@@ -13,6 +13,7 @@
     <module>raft-node/etcd-api</module>
     <module>raft-node/disk</module>
     <module>test-harness/patience</module>
+    <module>test-harness/fixtures</module>
     <module>test-harness/seeds</module>
     <module>test-harness/memory-disk</module>
     <module>test-harness/mutation</module>
@@ -112,6 +113,7 @@
       <dependency><groupId>sys.storage</groupId><artifactId>memory-disk</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>sys.storage</groupId><artifactId>mutation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>sys.storage</groupId><artifactId>patience</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>sys.storage</groupId><artifactId>fixtures</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>sys.storage</groupId><artifactId>seeds</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>sys.storage</groupId><artifactId>linearizability</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>

@@ -171,6 +171,17 @@ tests:
           - {labels: '{alertname="RaftStandbyLags", raftcluster="late"}', value: 1}
           - {labels: '{alertname="RaftStandbyLags", raftcluster="empty"}', value: 1}
           - {labels: '{alertname="RaftFenced", raftcluster="former"}', value: 1}
+  - name: one member finds the replaced etcd running
+    interval: 1m
+    input_series:
+      - {series: 'raft_former_etcd_answers{namespace="n", raftcluster="fine", pod="fine-0"}', values: '0x2'}
+      - {series: 'raft_former_etcd_answers{namespace="n", raftcluster="moved", pod="moved-0"}', values: '0x2'}
+      - {series: 'raft_former_etcd_answers{namespace="n", raftcluster="moved", pod="moved-1"}', values: '0 1 1'}
+    promql_expr_test:
+      - expr: count by (alertname, raftcluster) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="RaftFormerEtcdAnswers", raftcluster="moved"}', value: 1}
   - name: a voter is cut off, returns and then vanishes, while a read replica runs
     interval: 1m
     input_series:

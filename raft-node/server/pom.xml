@@ -44,6 +44,7 @@
     <dependency><groupId>sys.storage</groupId><artifactId>memory-disk</artifactId><scope>test</scope></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>mutation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>patience</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>sys.storage</groupId><artifactId>fixtures</artifactId><scope>test</scope></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>seeds</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>

@@ -16,6 +16,7 @@
     <dependency><groupId>sys.storage</groupId><artifactId>raftcluster-operator</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>local-kubernetes</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>patience</artifactId></dependency>
+    <dependency><groupId>sys.storage</groupId><artifactId>fixtures</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>linearizability</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>mutation</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>simulation</artifactId></dependency>

@@ -1289,6 +1289,9 @@ spec:
               standby:
                 description: "Role and delay of a cluster that is a standby, was one, or has had one"
                 properties:
+                  confirmation:
+                    description: "During a move from etcd, the code of a question that only a person can answer. The conditions give the question. To confirm it, copy the code into the annotation storage.sys/confirm"
+                    type: string
                   delayRevisions:
                     description: "How far a standby is behind its primary, in revisions, or -1 if that is unknown. A delay of less than a second counts as 0"
                     type: integer

@@ -228,6 +228,13 @@ spec:
             summary: "The standby {{ $labels.namespace }}/{{ $labels.raftcluster }} is more than a minute behind its primary, or its delay is unknown"
             runbook: docs/repair/alerts.md#raftstandbylags
             runbook_url: docs/repair/alerts.md#raftstandbylags
+        - alert: RaftFormerEtcdAnswers
+          expr: max by (namespace, raftcluster) (raft_former_etcd_answers) == 1
+          labels: {severity: critical}
+          annotations:
+            summary: "The etcd from which {{ $labels.namespace }}/{{ $labels.raftcluster }} has taken over is running, and may serve old data"
+            runbook: docs/repair/alerts.md#raftformeretcdanswers
+            runbook_url: docs/repair/alerts.md#raftformeretcdanswers
         - alert: RaftFenced
           expr: max by (namespace, raftcluster) (raft_standby_role{role="fenced"}) == 1
           for: 5m

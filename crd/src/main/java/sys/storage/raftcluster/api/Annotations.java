@@ -57,5 +57,11 @@ public final class Annotations {
    */
   public static final String APPROVED_VOLUMES = RaftCluster.GROUP + "/approved-volumes";
 
+  /**
+   * Confirms what the members cannot prove during a move from etcd. The value is the code in {@code
+   * status.standby.confirmation}. It may stay, because it confirms nothing else.
+   */
+  public static final String CONFIRM = RaftCluster.GROUP + "/confirm";
+
   private Annotations() {}
 }

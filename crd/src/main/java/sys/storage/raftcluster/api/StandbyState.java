@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /** The role of a cluster that is a standby, was one, or has had one. */
@@ -21,7 +22,11 @@ public record StandbyState(
         String updatedAt,
     @JsonPropertyDescription(
             "A promoted cluster has every write of the former primary up to this revision")
-        long promotedAtRevision) {
+        long promotedAtRevision,
+    @JsonPropertyDescription(
+            "During a move from etcd, the code of a question that only a person can answer. The conditions give the question. To confirm it, copy the code into the annotation storage.sys/confirm")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        String confirmation) {
 
   /** The value of a delay that is not known. */
   public static final long UNKNOWN = -1;
@@ -32,6 +37,18 @@ public record StandbyState(
   public StandbyState {
     role = role == null ? "" : role;
     updatedAt = updatedAt == null ? "" : updatedAt;
+    confirmation = confirmation == null ? "" : confirmation;
+  }
+
+  /** Creates a state in which nothing is to be confirmed. */
+  public StandbyState(
+      String role,
+      long epoch,
+      long delaySeconds,
+      long delayRevisions,
+      String updatedAt,
+      long promotedAtRevision) {
+    this(role, epoch, delaySeconds, delayRevisions, updatedAt, promotedAtRevision, "");
   }
 
   /** The value that is not serialized. */

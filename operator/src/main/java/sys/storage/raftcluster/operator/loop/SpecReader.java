@@ -38,7 +38,8 @@ final class SpecReader {
         command(Command.Kind.FORCE_NEW_CLUSTER, cluster, annotations),
         Optional.ofNullable(annotations.get(Annotations.HEALING)),
         Optional.ofNullable(annotations.get(Annotations.FORMER_DISKS)),
-        Optional.ofNullable(annotations.get(Annotations.SERVING_MEMBER)));
+        Optional.ofNullable(annotations.get(Annotations.SERVING_MEMBER)),
+        Optional.ofNullable(annotations.get(Annotations.CONFIRM)).map(String::strip));
   }
 
   /**

@@ -300,6 +300,9 @@ public sealed interface Action {
    */
   record Promote(Addressee node, long roleVersion) implements StandbyCall {}
 
+  /** Hands a person's confirmation to the leader of a cluster that follows an etcd. */
+  record Confirm(Addressee node, String code) implements StandbyCall {}
+
   // ---- Membership steps that the unsafe modes use in place of the safe ones --------------------
 
   /**

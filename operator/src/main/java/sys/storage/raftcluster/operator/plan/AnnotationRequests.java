@@ -10,18 +10,21 @@ import java.util.Optional;
  * @param healing see {@link sys.storage.raftcluster.api.Annotations#HEALING}
  * @param formerDisks see {@link sys.storage.raftcluster.api.Annotations#FORMER_DISKS}
  * @param servingMember see {@link sys.storage.raftcluster.api.Annotations#SERVING_MEMBER}
+ * @param confirm see {@link sys.storage.raftcluster.api.Annotations#CONFIRM}
  */
 public record AnnotationRequests(
     Command replaceMember,
     Command forceNewCluster,
     Optional<String> healing,
     Optional<String> formerDisks,
-    Optional<String> servingMember) {
+    Optional<String> servingMember,
+    Optional<String> confirm) {
 
   public static final AnnotationRequests NONE =
       new AnnotationRequests(
           Command.none(Command.Kind.REPLACE_MEMBER),
           Command.none(Command.Kind.FORCE_NEW_CLUSTER),
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty());

@@ -40,6 +40,21 @@ public final class EtcdMove {
         .map(leader -> StandbyTransition.follow(seen, leader));
   }
 
+  /**
+   * Returns the annotation's code, if the leader waits for it. An undo goes first, because a
+   * confirmation could complete the switch.
+   */
+  static Optional<String> confirmedCode(DesiredState desired, Observation seen) {
+    return status(seen)
+        .filter(it -> !(desired.standby() && isPromoting(it)))
+        .flatMap(StandbyStatus::copying)
+        .flatMap(Copying::etcd)
+        .flatMap(EtcdSwitch::confirmation)
+        .filter(it -> !it.received())
+        .map(StandbyStatus.Confirmation::code)
+        .filter(code -> desired.requests().confirm().equals(Optional.of(code)));
+  }
+
   /** Whether the spec names an etcd, and its Secret is usable. */
   static boolean isAsked(Observation seen) {
     return seen.workload()

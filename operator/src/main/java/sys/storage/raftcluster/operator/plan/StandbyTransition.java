@@ -130,6 +130,7 @@ public final class StandbyTransition {
                   .formatted(node.pod(), access.isPresent() ? "accept" : "delete");
           case Action.Follow _ -> "the leader does not make the cluster a standby";
           case Action.Promote _ -> "the leader does not start the promotion";
+          case Action.Confirm _ -> "the leader does not take the confirmation";
         };
     return failing(seen, call)
         .map(it -> Action.Hold.atRest(HoldReason.STANDBY_CALL_FAILS, task + ": " + it.why()));
@@ -153,9 +154,16 @@ public final class StandbyTransition {
   }
 
   private static List<Action.StandbyCall> needed(DesiredState desired, Observation seen) {
-    return leader(seen)
-        .map(leader -> desired.standby() ? toFollow(desired, seen, leader) : toLead(seen, leader))
-        .orElse(List.of());
+    Optional<NodeStatus> found = leader(seen);
+    if (found.isEmpty()) {
+      return List.of();
+    }
+    NodeStatus leader = found.get();
+    var calls =
+        new ArrayList<>(desired.standby() ? toFollow(desired, seen, leader) : toLead(seen, leader));
+    EtcdMove.confirmedCode(desired, seen)
+        .ifPresent(code -> calls.add(new Action.Confirm(addressee(seen, leader, leader), code)));
+    return calls;
   }
 
   private static List<Action.StandbyCall> toFollow(

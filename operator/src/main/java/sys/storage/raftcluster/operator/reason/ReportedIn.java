@@ -63,6 +63,9 @@ public enum ReportedIn {
           + " standby is not bootstrapped until its first member has the access to the primary."
           + " The operator notices a changed Secret within a minute, or within seconds while the"
           + " condition is `False`."),
+  SWITCHABLE(
+      "Switchable",
+      "This condition is present while the primary is an etcd. It gives the result of [the check before a switch](../use/moving-from-etcd.md#what-the-check-finds), which the leader repeats every 30 s."),
   PROMOTED(
       "Promoted",
       "To wait for a change of role, run `kubectl wait raftcluster/demo"

@@ -62,6 +62,10 @@ public enum StandbyReason implements Reason {
       "The operator makes the cluster a [standby](../operate/replicas.md).",
       ReportedIn.PROGRESSING),
   PROMOTE("Promote", "The operator starts the promotion of a standby.", ReportedIn.PROGRESSING),
+  CONFIRM(
+      "Confirm",
+      "The operator hands the annotation `storage.sys/confirm` to the leader.",
+      ReportedIn.PROGRESSING),
   WAITING_FOR_PRIMARY(
       "WaitingForPrimary",
       "A standby has not caught up with its primary yet.",
@@ -71,6 +75,22 @@ public enum StandbyReason implements Reason {
       "`spec.replicaOf` was removed, and the cluster refuses writes until it has taken" + " over.",
       ReportedIn.PROMOTED,
       ReportedIn.PROGRESSING),
+  CHECK_PASSED(
+      "CheckPassed",
+      "`True`: the switch can begin. Read the warnings in the message first.",
+      ReportedIn.SWITCHABLE),
+  CHECK_FAILED(
+      "CheckFailed",
+      "The switch would not stop etcd's writes. The message gives a remedy for each finding.",
+      ReportedIn.SWITCHABLE),
+  NOT_CHECKED(
+      "NotChecked",
+      "The leader has no current result. `Replicating` or `Promoted` says why.",
+      ReportedIn.SWITCHABLE),
+  FORMER_ETCD_ANSWERS(
+      "FormerEtcdAnswers",
+      "The etcd from which the cluster has taken over is running. [Stop it](../repair/alerts.md#raftformeretcdanswers).",
+      ReportedIn.DEGRADED),
   SWITCHING(
       "Switching",
       "The cluster compares itself with etcd, stops etcd's writes, and takes the last revisions. Keep etcd running until `Promoted` has the reason `AwaitingEtcdShutdown`.",
@@ -78,7 +98,7 @@ public enum StandbyReason implements Reason {
       ReportedIn.PROGRESSING),
   AWAITING_ETCD_SHUTDOWN(
       "AwaitingEtcdShutdown",
-      "The cluster has all of etcd's data, and neither store accepts writes. [Stop etcd now](../use/moving-from-etcd.md#on-kubernetes).",
+      "The cluster has all of etcd's data, and neither store accepts writes. [Stop etcd now](../use/moving-from-etcd.md#on-kubernetes), and confirm that its pods are gone.",
       ReportedIn.PROMOTED,
       ReportedIn.EVENTS),
   SWITCH_BLOCKED(

@@ -56,6 +56,7 @@ public final class ActionDescriptions {
       case Action.SetRootPassword _ -> AuthReason.SET_ROOT_PASSWORD;
       case Action.Follow _ -> StandbyReason.FOLLOW;
       case Action.Promote _ -> StandbyReason.PROMOTE;
+      case Action.Confirm _ -> StandbyReason.CONFIRM;
       case Action.UnsafePeers _ -> ProgressReason.UNSAFE_PEERS;
       case Action.UnsafeConfiguration _ -> ProgressReason.UNSAFE_CONFIGURATION;
     };
@@ -137,6 +138,8 @@ public final class ActionDescriptions {
           "ensure that authentication is on, and that root has the password in spec.auth";
       case Action.Follow _ -> "make the cluster a standby of the primary in spec.replicaOf";
       case Action.Promote _ -> "promote the standby, because spec.replicaOf was removed";
+      case Action.Confirm(var _, String code) ->
+          "hand the confirmation %s to the leader".formatted(code);
       case Action.CommitNew _ ->
           "leave the joint configuration, so that only the new voters decide";
       case Action.LeaveJoint(var _, var _, var waitingFor) ->

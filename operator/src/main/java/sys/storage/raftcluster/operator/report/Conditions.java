@@ -68,6 +68,7 @@ final class Conditions {
                 .map(verdict -> condition(it, VOLUMES_GROWN, verdict))
                 .stream(),
             StandbyReport.of(it).condition().stream(),
+            EtcdSwitchReport.switchable(it).stream(),
             SwitchoverConditions.promoted(it).stream(),
             SwitchoverConditions.diverged(it).stream(),
             // The backup controller owns these conditions, so they are kept unchanged.

@@ -1,11 +1,15 @@
 package sys.storage.raftcluster.operator.report;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
+import sys.storage.raft.client.admin.EtcdCheckResult;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
+import sys.storage.raftcluster.api.Annotations;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.operator.plan.StandbyTransition;
 import sys.storage.raftcluster.operator.reason.StandbyReason;
@@ -19,6 +23,8 @@ public final class EtcdSwitchReport {
       ClusterEvent.warning(
           StandbyReason.SWITCH_ABANDONED,
           "the cluster was deleted during a switch, so etcd may still refuse writes: check etcdctl alarm list, and run etcdctl alarm disarm once the members have stopped");
+
+  private static final String SWITCHABLE = "Switchable";
 
   private EtcdSwitchReport() {}
 
@@ -88,6 +94,65 @@ public final class EtcdSwitchReport {
                     false,
                     StandbyReason.UNDOING_SWITCH,
                     "etcd may still refuse writes: " + copying.message()));
+  }
+
+  /** Returns the result of the leader's check, until the cluster has taken over. */
+  static Optional<Condition> switchable(ReportInputs it) {
+    Optional<NodeStatus> leader = StandbyTransition.leader(it.seen());
+    Optional<EtcdSwitch> etcd =
+        leader.flatMap(NodeStatus::standby).flatMap(StandbyStatus::copying).flatMap(Copying::etcd);
+    if (etcd.isEmpty() && !it.cluster().getSpec().replicaOf().namesEtcd()) {
+      return Optional.empty();
+    }
+    Verdict verdict =
+        etcd.flatMap(EtcdSwitch::check)
+            .filter(
+                _ ->
+                    !it.desired().standby()
+                        || StandbyTransition.hasAccess(it.seen(), leader.orElseThrow()))
+            .map(EtcdSwitchReport::checked)
+            .orElse(
+                new Verdict(
+                    false,
+                    StandbyReason.NOT_CHECKED,
+                    "the leader checks etcd once it follows it, unless it runs release 0.4.0"));
+    return Optional.of(Conditions.condition(it, SWITCHABLE, verdict));
+  }
+
+  private static Verdict checked(EtcdCheckResult result) {
+    var text = new StringJoiner("\n").add(result.summary());
+    result.findings().forEach(finding -> text.add(finding.severity() + ": " + finding.text()));
+    result
+        .riskCode()
+        .ifPresent(
+            code ->
+                text.add(
+                    "to accept the risk, annotate the RaftCluster with %s=%s"
+                        .formatted(Annotations.CONFIRM, code)));
+    return new Verdict(
+        result.passed(),
+        result.passed() ? StandbyReason.CHECK_PASSED : StandbyReason.CHECK_FAILED,
+        text.toString());
+  }
+
+  static Optional<HealthDiagnosis.Trouble> formerEtcd(ReportInputs it) {
+    return it.seen()
+        .active()
+        .flatMap(
+            node ->
+                node
+                    .standby()
+                    .flatMap(StandbyStatus::promotion)
+                    .flatMap(StandbyStatus.Promotion::etcdAnswersAt)
+                    .stream())
+        .sorted()
+        .findFirst()
+        .map(
+            url ->
+                new HealthDiagnosis.Trouble(
+                    StandbyReason.FORMER_ETCD_ANSWERS,
+                    "the replaced etcd answers at %s: stop it, because its clients read old data and keep their locks there"
+                        .formatted(url)));
   }
 
   static Optional<HealthDiagnosis.Trouble> trouble(ReportInputs it) {

@@ -41,6 +41,7 @@ record StandbyReport(StandbyState state, Optional<Condition> condition) {
     boolean onlyProgress =
         state.role().equals(old.role())
             && state.epoch() == old.epoch()
+            && state.confirmation().equals(old.confirmation())
             && state.promotedAtRevision() == old.promotedAtRevision()
             && (state.delaySeconds() < 0) == (old.delaySeconds() < 0)
             && condition
@@ -57,8 +58,12 @@ record StandbyReport(StandbyState state, Optional<Condition> condition) {
    * serving reads.
    */
   static Optional<HealthDiagnosis.Trouble> trouble(ReportInputs it) {
-    return obstacle(it)
-        .map(hold -> new HealthDiagnosis.Trouble(hold.reason().reported(), hold.text()))
+    return EtcdSwitchReport.formerEtcd(it)
+        .or(
+            () ->
+                obstacle(it)
+                    .map(
+                        hold -> new HealthDiagnosis.Trouble(hold.reason().reported(), hold.text())))
         .or(() -> of(it).condition().flatMap(StandbyReport::fencedOrRefused))
         .or(() -> EtcdSwitchReport.trouble(it));
   }
@@ -130,7 +135,13 @@ record StandbyReport(StandbyState state, Optional<Condition> condition) {
         seconds,
         seconds > 0 ? status.copying().orElseThrow().delayRevisions() : seconds,
         updatedAt,
-        status.promotion().map(StandbyStatus.Promotion::revision).orElse(0L));
+        status.promotion().map(StandbyStatus.Promotion::revision).orElse(0L),
+        status
+            .copying()
+            .flatMap(Copying::etcd)
+            .flatMap(StandbyStatus.EtcdSwitch::confirmation)
+            .map(StandbyStatus.Confirmation::code)
+            .orElse(""));
   }
 
   /** Whether a cluster in this role copies a primary. */

@@ -87,9 +87,11 @@ final class SwitchoverConditions {
                 promotion.lossless()
                     ? "no write was lost"
                     : "any later writes of the former primary are missing",
-                promotion.formerFenced()
-                    ? "the former primary is fenced"
-                    : "the former primary is not fenced yet, and may still accept writes"));
+                promotion.etcdRevision().isPresent()
+                    ? "etcd must stay stopped"
+                    : promotion.formerFenced()
+                        ? "the former primary is fenced"
+                        : "the former primary is not fenced yet, and may still accept writes"));
   }
 
   static Optional<Condition> diverged(ReportInputs it) {

@@ -162,6 +162,7 @@ final class PlacedScene {
             it.requests().forceNewCluster(),
             recorded,
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     return new DesiredState(
         it.names(),

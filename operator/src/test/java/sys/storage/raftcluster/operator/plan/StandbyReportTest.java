@@ -9,15 +9,18 @@ import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sys.storage.harness.model.Specs;
 import sys.storage.harness.model.StoredResource;
+import sys.storage.raft.client.admin.EtcdCheckResult;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.StandbyState;
+import sys.storage.raftcluster.operator.observe.ObservedPrimary;
 import sys.storage.raftcluster.operator.report.ClusterEvents;
 import sys.storage.raftcluster.operator.report.ReportInputs;
 import sys.storage.raftcluster.operator.report.StatusReport;
@@ -271,5 +274,63 @@ class StandbyReportTest {
   void aSwitchFromEtcdQuotesEtcdsRevision() {
     assertThat(condition("Promoted", new StandbyScene().switchedFromEtcd().withoutReplicaOf()))
         .contains("revision 51");
+  }
+
+  private static StandbyScene asking(String annotation, boolean received) {
+    var asked = new StandbyStatus.Confirmation("shutdown-2", received);
+    return new StandbyScene(new Scene().confirms(annotation))
+        .switching(
+            FOLLOWING,
+            new StandbyStatus.EtcdSwitch(
+                "awaiting-shutdown", true, Optional.empty(), Optional.of(asked)));
+  }
+
+  @Test
+  void onlyTheCodeInTheStatusIsHandedToTheLeader() {
+    StandbyScene outdated = asking("shutdown-1", false).withoutReplicaOf();
+    assertThat(report(outdated).standby().confirmation()).isEqualTo("shutdown-2");
+    assertThat(outdated.plan()).isInstanceOf(Action.Hold.class);
+    assertThat(asking("shutdown-2", false).withoutReplicaOf().plan())
+        .isInstanceOf(Action.Confirm.class);
+    assertThat(asking("shutdown-2", true).withoutReplicaOf().plan())
+        .isInstanceOf(Action.Hold.class);
+  }
+
+  @Test
+  void aConfirmationDoesNotOvertakeAnUndoThatHasToWait() {
+    assertThat(asking("shutdown-2", false).fails(ObservedPrimary.ROLE, false).plan())
+        .isInstanceOf(Action.Follow.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"warning, True CheckPassed", "risk, False CheckFailed", "blocker, False CheckFailed"})
+  void switchableQuotesTheCheckWhileTheLeaderHasOne(String severity, String verdict) {
+    var check =
+        new EtcdCheckResult(
+            "checked", List.of(new EtcdCheckResult.Finding(severity, "do this")), Optional.empty());
+    var etcd = new StandbyStatus.EtcdSwitch("none", false, Optional.of(check), Optional.empty());
+    assertThat(
+            condition(
+                "Switchable",
+                new StandbyScene().switching(FOLLOWING, etcd).role(StandbyStatus.STANDBY)))
+        .startsWith(verdict)
+        .endsWith(severity + ": do this");
+    assertThat(
+            condition(
+                "Switchable",
+                new StandbyScene()
+                    .switching("disconnected", "none", false)
+                    .role(StandbyStatus.STANDBY)))
+        .startsWith("False NotChecked");
+  }
+
+  @Test
+  void aReplacedEtcdThatAnswersDegradesTheCluster() {
+    assertThat(
+            condition(
+                "Degraded",
+                new StandbyScene().findsEtcdAt("http://etcd-0:2379").withoutReplicaOf()))
+        .startsWith("True FormerEtcdAnswers")
+        .contains("etcd-0");
   }
 }

@@ -56,7 +56,11 @@ final class StandbyScene {
   }
 
   StandbyScene switching(String state, String step, boolean writesStopped) {
-    var etcd = Optional.of(new StandbyStatus.EtcdSwitch(step, writesStopped));
+    return switching(state, new StandbyStatus.EtcdSwitch(step, writesStopped));
+  }
+
+  StandbyScene switching(String state, StandbyStatus.EtcdSwitch reported) {
+    var etcd = Optional.of(reported);
     copying =
         Optional.of(
             new StandbyStatus.Copying(state, "the leader's words", Optional.of(5L), 0, etcd));
@@ -203,5 +207,12 @@ final class StandbyScene {
     StandbyScene scene = promoted(true, true);
     promotion = Optional.of(new StandbyStatus.Promotion(50, true, true, Optional.of(51L)));
     return scene;
+  }
+
+  StandbyScene findsEtcdAt(String url) {
+    promotion =
+        Optional.of(
+            new StandbyStatus.Promotion(50, true, true, Optional.of(51L), Optional.of(url)));
+    return role(StandbyStatus.PRIMARY);
   }
 }

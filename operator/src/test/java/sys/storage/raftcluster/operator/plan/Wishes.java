@@ -22,7 +22,14 @@ abstract class Wishes {
   private Optional<String> formerDisks = Optional.empty();
   private Optional<String> servingMember = Optional.empty();
 
+  private Optional<String> confirmed = Optional.empty();
+
   abstract Scene itself();
+
+  Scene confirms(String code) {
+    confirmed = Optional.of(code);
+    return itself();
+  }
 
   Scene wanted(int count) {
     wanted = count;
@@ -103,6 +110,7 @@ abstract class Wishes {
         paused,
         retain,
         restores,
-        new AnnotationRequests(replace, force, Optional.empty(), formerDisks, servingMember));
+        new AnnotationRequests(
+            replace, force, Optional.empty(), formerDisks, servingMember, confirmed));
   }
 }

@@ -147,6 +147,19 @@ public final class AdminClient implements AdminApi, AuthApi, StandbyApi, EtcdMov
   }
 
   @Override
+  public Answer<EtcdCheckResult> checkEtcd() {
+    return send(
+        request("/admin/etcd-check").GET().build(),
+        timeout.plusMillis(MAX_EXTRA_WAIT_MILLIS),
+        EtcdCheckResult.class);
+  }
+
+  @Override
+  public Answer<AdminResult.Standby> confirm(AdminRequest.Confirm request) {
+    return post("confirm", request, AdminResult.Standby.class, 0);
+  }
+
+  @Override
   public Answer<AdminResult.RootPasswordSet> setRootPassword(AdminRequest.SetRootPassword request) {
     return post("root-password", request, AdminResult.RootPasswordSet.class, 0);
   }

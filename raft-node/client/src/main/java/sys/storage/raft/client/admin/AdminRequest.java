@@ -163,6 +163,13 @@ public sealed interface AdminRequest {
       implements AdminRequest {}
 
   /**
+   * Confirms what the members cannot prove during a move from etcd.
+   *
+   * @param code see {@link StandbyStatus.Confirmation#code}. An outdated code has no effect
+   */
+  record Confirm(UUID clusterId, long operatorEpoch, String code) implements AdminRequest {}
+
+  /**
    * Sets a member's list of voters, in the mode unsafe-early-vote. The member uses this list from
    * now on, regardless of its log. A blank member joins the cluster immediately. The request has no
    * expected configuration index, because the list is not a log entry.

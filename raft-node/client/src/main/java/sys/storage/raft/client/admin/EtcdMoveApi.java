@@ -22,6 +22,18 @@ public interface EtcdMoveApi extends AdminApi, StandbyApi {
   Answer<EtcdAlarms> etcdAlarms();
 
   /**
+   * Checks whether a switch is safe, and changes nothing. Call this on a leader that supports
+   * feature level 13.
+   */
+  Answer<EtcdCheckResult> checkEtcd();
+
+  /**
+   * Hands a person's confirmation to the leader, whose status then shows its effect. Needs feature
+   * level 13.
+   */
+  Answer<AdminResult.Standby> confirm(AdminRequest.Confirm request);
+
+  /**
    * The alarms of an etcd, each of which stops its writes.
    *
    * @param active their types, such as {@code NOSPACE}

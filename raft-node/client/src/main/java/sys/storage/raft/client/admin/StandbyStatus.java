@@ -89,9 +89,16 @@ public record StandbyStatus(
    *     #AWAITING_SHUTDOWN} or {@link #UNDOING}
    * @param writesStopped whether etcd had an alarm of this cluster when the leader last asked, or
    *     the leader has tried to raise one since
+   * @param check the leader's latest check; absent while it cannot copy
+   * @param confirmation what a person may confirm at the moment
    */
+  @JsonInclude(JsonInclude.Include.NON_ABSENT)
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record EtcdSwitch(String step, boolean writesStopped) {
+  public record EtcdSwitch(
+      String step,
+      boolean writesStopped,
+      Optional<EtcdCheckResult> check,
+      Optional<Confirmation> confirmation) {
     /** No switch is in progress, and no earlier one has left an alarm in etcd. */
     public static final String NONE = "none";
 
@@ -106,7 +113,21 @@ public record StandbyStatus(
 
     /** A switch was undone, and the leader has not yet seen etcd without this cluster's alarm. */
     public static final String UNDOING = "undoing";
+
+    /** Creates a step without a check or a confirmation. */
+    public EtcdSwitch(String step, boolean writesStopped) {
+      this(step, writesStopped, Optional.empty(), Optional.empty());
+    }
   }
+
+  /**
+   * A decision that only a person can make.
+   *
+   * @param code names the subject and the occasion, as in {@code shutdown-3fa2c1}
+   * @param received whether the leader has the confirmation, but has not finished acting on it
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Confirmation(String code, boolean received) {}
 
   /**
    * The result of a promotion.
@@ -116,11 +137,22 @@ public record StandbyStatus(
    * @param formerFenced whether the former primary has confirmed that it accepts no more writes.
    *     Until then, members need their {@link PrimaryAccess}
    * @param etcdRevision etcd's number for {@code revision}; present after a switch from etcd
+   * @param etcdAnswersAt a URL at which this member finds the replaced etcd running
    */
   @JsonInclude(JsonInclude.Include.NON_ABSENT)
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Promotion(
-      long revision, boolean lossless, boolean formerFenced, Optional<Long> etcdRevision) {
+      long revision,
+      boolean lossless,
+      boolean formerFenced,
+      Optional<Long> etcdRevision,
+      Optional<String> etcdAnswersAt) {
+    /** Creates a result without a replaced etcd that runs. */
+    public Promotion(
+        long revision, boolean lossless, boolean formerFenced, Optional<Long> etcdRevision) {
+      this(revision, lossless, formerFenced, etcdRevision, Optional.empty());
+    }
+
     /** Creates a result without etcd's number for the revision. */
     public Promotion(long revision, boolean lossless, boolean formerFenced) {
       this(revision, lossless, formerFenced, Optional.empty());

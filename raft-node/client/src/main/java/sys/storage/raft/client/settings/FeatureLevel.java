@@ -63,7 +63,10 @@ public enum FeatureLevel {
   /** A standby's primary can be an etcd. */
   ETCD_PRIMARY(12),
   /** Only the member that receives a transaction limits the number of its operations. */
-  LARGE_TRANSACTIONS(12);
+  LARGE_TRANSACTIONS(12),
+
+  /** A copy of etcd records what its leaders have found out, and what a person has confirmed. */
+  ETCD_FINDINGS(13);
 
   /** The highest level that this release supports. */
   public static final int HIGHEST =

@@ -19,6 +19,12 @@ public enum Remedy {
   FOLLOW_ETCD("set spec.replicaOf", "run raft-node etcd follow"),
   SWITCH_FROM_ETCD("switch by removing spec.replicaOf", "run raft-node etcd switch"),
   UNDO_SWITCH("undo it by restoring spec.replicaOf", "run raft-node etcd undo"),
+  CONFIRM(
+      "annotate the RaftCluster with storage.sys/confirm=%s",
+      "run raft-node etcd confirm --code=%s"),
+  ACCEPT_RISK(
+      "annotate the RaftCluster with storage.sys/confirm=%s",
+      "run raft-node etcd switch --accept-risk"),
   SET_VARIABLE("set %s in spec.env", "start the member with %s");
 
   private final String withOperator;

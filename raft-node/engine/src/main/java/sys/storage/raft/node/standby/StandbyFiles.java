@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -46,6 +47,7 @@ public final class StandbyFiles implements StandbyStorage {
   private static final Logger log = LoggerFactory.getLogger(StandbyFiles.class);
 
   private static final String ACCESS = "primary-access.json";
+  private static final String FORMER_ETCD = "former-etcd.json";
   private static final String SHARED_PORT = "port-of-etcd";
 
   private final Path directory;
@@ -67,7 +69,10 @@ public final class StandbyFiles implements StandbyStorage {
    * again.
    */
   Optional<StoredAccess> readAccess() {
-    Path file = directory.resolve(ACCESS);
+    return readAccess(directory.resolve(ACCESS));
+  }
+
+  private static Optional<StoredAccess> readAccess(Path file) {
     try {
       return Files.exists(file)
           ? Optional.of(Json.read(Files.readAllBytes(file), StoredAccess.class))
@@ -87,6 +92,35 @@ public final class StandbyFiles implements StandbyStorage {
       Files.deleteIfExists(file);
       syncDirectory();
     }
+  }
+
+  /**
+   * Keeps what a probe of the replaced etcd needs: its endpoints and the certificates, but no
+   * password.
+   */
+  public void keepFormerEtcd(UUID clusterId, PrimaryAccess etcd) throws IOException {
+    var kept =
+        new StoredAccess(
+            clusterId,
+            new PrimaryAccess(
+                etcd.version(),
+                etcd.endpoints(),
+                Optional.empty(),
+                etcd.authority(),
+                etcd.certificate(),
+                etcd.key()));
+    replace(directory.resolve(FORMER_ETCD), out -> out.write(Json.MAPPER.writeValueAsBytes(kept)));
+  }
+
+  /** Reads what {@link #keepFormerEtcd} kept, or deletes it if that was before {@code oldest}. */
+  public Optional<PrimaryAccess> readFormerEtcd(UUID clusterId, Instant oldest) throws IOException {
+    Path file = directory.resolve(FORMER_ETCD);
+    if (Files.exists(file) && Files.getLastModifiedTime(file).toInstant().isBefore(oldest)) {
+      Files.delete(file);
+    }
+    return readAccess(file)
+        .filter(it -> it.clusterId().equals(clusterId))
+        .map(StoredAccess::access);
   }
 
   /** The address at which this member has found the followed etcd listening, if any. */

@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,13 +17,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.client.admin.StandbyStatus.Promotion;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.Event;
 import sys.storage.raft.node.state.auth.Accounts;
+import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.Value;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.format.ImportedState;
 import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.lineage.ClusterRole;
+import sys.storage.raft.node.state.lineage.EtcdFindings;
 import sys.storage.raft.node.state.lineage.EtcdSource;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 import sys.storage.raft.node.state.read.StateHash;
@@ -297,5 +301,40 @@ class EtcdCopyTest {
     force();
 
     assertThat(standby.revision()).isGreaterThan(1_000_000_000);
+  }
+
+  @Test
+  void findingsSurviveARestartAndKeepSnapshotsOut() throws IOException {
+    for (EtcdFindings findings :
+        List.of(
+            EtcdFindings.NONE.with(new EtcdFindings.OtherHistory("it went back")),
+            new EtcdFindings(
+                new EtcdFindings.SameHistory(3, -7),
+                true,
+                EnumSet.allOf(EtcdFindings.Risk.class),
+                new EtcdFindings.Addresses(URLS, true)))) {
+      log.apply(new StandbyCommand.RecordEtcdFindings(standby.version(), findings));
+      log.apply(new StandbyCommand.RecordEtcdFindings(standby.version() - 1, EtcdFindings.NONE));
+      standby.restart();
+      standby.load(snapshot(CLUSTER, 20));
+
+      assertThat(state.lineage().etcdFindings()).isEqualTo(findings);
+      assertThat(standby.revision()).isEqualTo(10);
+    }
+  }
+
+  @Test
+  void etcdsHistoryExpiresOnlyAfterTheTakeOver() throws IOException {
+    standby.copy(batchOf(11, 12, 13));
+    long first = state.firstWatched();
+    seal();
+    takeOver();
+    log.goOnBy(new ReplicatedSettings(FeatureLevel.HIGHEST, new HistoryLimits(0, 0)));
+    standby.restart();
+    for (long minute : List.of(1L, 9L, 12L)) {
+      assertThat(state.firstWatched()).isEqualTo(first);
+      var _ = log.applyAt(Command.of(StateDriver.put("own", "1")), minute * 60_000);
+    }
+    assertThat(state.firstWatched()).isGreaterThan(first + 2);
   }
 }

@@ -42,7 +42,7 @@ public final class ClusterRoleRoutes {
     routes.get("/admin/diverged", this::diverged);
   }
 
-  private void setAccess(Context ctx) {
+  private void setAccess(Context ctx) throws InterruptedException {
     var request = AdminJsonCodec.read(ctx, AdminRequest.SetPrimaryAccess.class);
     if (preconditions.node().clusterId().isPresent()) {
       preconditions.checkEpoch(

@@ -22,6 +22,7 @@ import sys.storage.raft.node.etcdlink.GrpcEtcdClient;
 import sys.storage.raft.node.move.AccessVersions;
 import sys.storage.raft.node.problem.ProblemException;
 import sys.storage.raft.node.standby.Primary;
+import sys.storage.raft.node.standby.etcd.EtcdCheck;
 import sys.storage.raft.node.standby.etcd.EtcdComparison;
 import sys.storage.raft.node.standbylink.StandbyLink;
 import sys.storage.raft.node.state.read.ReadableState;
@@ -46,6 +47,8 @@ public final class EtcdMoveRoutes implements AutoCloseable {
     routes.post("/admin/compare", this::compare);
     routes.post("/admin/share-primary-access", this::shareAccess);
     routes.get("/admin/etcd-alarms", this::alarms);
+    routes.get("/admin/etcd-check", this::checkEtcd);
+    routes.post("/admin/confirm", this::confirm);
   }
 
   private void compare(Context ctx) throws InterruptedException {
@@ -88,6 +91,26 @@ public final class EtcdMoveRoutes implements AutoCloseable {
     } catch (IOException e) {
       throw notYet(String.valueOf(e.getMessage()));
     }
+  }
+
+  private void checkEtcd(Context ctx) throws InterruptedException {
+    try (var etcd = new GrpcEtcdClient(followedEtcd())) {
+      if (!link.cluster().state().lineage().hasEtcdCopy()) {
+        throw notYet("the cluster has no copy of etcd yet: see raft-node etcd status");
+      }
+      AdminJsonCodec.write(ctx, EtcdCheck.withRehearsal(link.cluster(), etcd).result());
+    } catch (IOException e) {
+      throw notYet(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void confirm(Context ctx) {
+    var request = AdminJsonCodec.read(ctx, AdminRequest.Confirm.class);
+    preconditions.checkLeads(check(request));
+    if (!link.confirm(request.code())) {
+      throw notYet("the leader does not copy an etcd at the moment: see raft-node etcd status");
+    }
+    AdminJsonCodec.write(ctx, new AdminResult.Standby(false, link.status()));
   }
 
   /** The credentials go only to a member of this cluster, and never back to the caller. */

@@ -11,7 +11,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import sys.storage.raft.client.admin.PrimaryAccess;
+import sys.storage.raft.node.move.CheckSteps;
 import sys.storage.raft.node.move.CompareSteps;
+import sys.storage.raft.node.move.ConfirmSteps;
 import sys.storage.raft.node.move.FollowSteps;
 import sys.storage.raft.node.move.Members;
 import sys.storage.raft.node.move.StatusReport;
@@ -32,6 +34,7 @@ import sys.storage.raft.node.voters.Steps;
       "Example:",
       "  raft-node voters --create kv1 kv2 kv3",
       "  raft-node etcd follow --endpoints=http://etcd1:2379 kv1 kv2 kv3",
+      "  raft-node etcd check kv1 kv2 kv3",
       "  raft-node etcd compare kv1 kv2 kv3",
       "  raft-node etcd switch kv1 kv2 kv3",
       "",
@@ -40,17 +43,26 @@ import sys.storage.raft.node.voters.Steps;
     subcommands = {
       EtcdMoveCommand.Follow.class,
       EtcdMoveCommand.Status.class,
+      EtcdMoveCommand.Check.class,
       EtcdMoveCommand.Compare.class,
       EtcdMoveCommand.Switch.class,
+      EtcdMoveCommand.Confirm.class,
       EtcdMoveCommand.Undo.class
     })
 public final class EtcdMoveCommand implements Runnable {
+  /**
+   * The exit code of a negative verdict. A JVM that fails exits with 1 or 3, which must not be
+   * taken for one.
+   */
+  private static final int NEGATIVE = 4;
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "name a command: follow, status, compare, switch or undo");
+        spec.commandLine(),
+        "name a command: follow, status, check, compare, switch, confirm or undo");
   }
 
   /** Holds what the subcommands share. */
@@ -150,6 +162,36 @@ public final class EtcdMoveCommand implements Runnable {
   }
 
   @Command(
+      name = "check",
+      description = {
+        "Checks whether a switch is safe, and changes nothing.",
+        "It judges the release, the alarms, the quota and the URLs of each member of the followed etcd, and says which clients cannot go on. Without --timeout, it waits 1m for etcd and a leader."
+      },
+      exitCodeList = {
+        "0:the switch can begin",
+        "1:could not check",
+        "2:invalid arguments",
+        "4:the switch would be refused"
+      })
+  static final class Check extends Subcommand {
+    private boolean passed;
+
+    @Override
+    public Integer call() throws InterruptedException {
+      int code =
+          run(
+              "could not check",
+              "nothing was changed",
+              (members, out, timeout) -> {
+                var steps = new CheckSteps(members, out, System::nanoTime);
+                Steps.repeat("the check", steps, byDefault(Duration.ofMinutes(1), timeout), out);
+                passed = steps.passed();
+              });
+      return code == 0 && !passed ? NEGATIVE : code;
+    }
+  }
+
+  @Command(
       name = "compare",
       description = {
         "Compares keys, values, revisions, leases, users and roles with an etcd.",
@@ -158,11 +200,6 @@ public final class EtcdMoveCommand implements Runnable {
       },
       exitCodeList = {"0:equal", "1:could not compare", "2:invalid arguments", "4:different"})
   static final class Compare extends Subcommand {
-    /**
-     * The exit code for stores that differ. A JVM that fails exits with 1 or 3, which must not be
-     * taken for a verdict.
-     */
-    private static final int DIFFERENT = 4;
 
     @Mixin private EtcdAccessOptions etcd = new EtcdAccessOptions();
     private boolean equal;
@@ -180,15 +217,15 @@ public final class EtcdMoveCommand implements Runnable {
                     "the comparison", steps, byDefault(Duration.ofMinutes(1), timeout), out);
                 equal = steps.foundEqual();
               });
-      return code == 0 && !equal ? DIFFERENT : code;
+      return code == 0 && !equal ? NEGATIVE : code;
     }
   }
 
   @Command(
       name = "switch",
       description = {
-        "Stops etcd's writes, and lets the cluster take over without a gap.",
-        "When the command prints \"stop etcd now\", kill all members of etcd at once, and give its address to the cluster. The members accept writes once etcd no longer answers."
+        "Checks etcd, stops its writes, and lets the cluster take over.",
+        "When the command prints \"stop etcd now\", kill all members of etcd at once, and give its address to the cluster. The members accept writes once each member of etcd refuses connections, or you confirm the shutdown."
       },
       exitCodeList = {
         "0:the members accept writes",
@@ -205,13 +242,18 @@ public final class EtcdMoveCommand implements Runnable {
             "Take over although etcd still answers, or although it is lost. A lost etcd may have writes that the cluster lacks.")
     private boolean force;
 
+    @Option(
+        names = "--accept-risk",
+        description = "Switch despite the risks that raft-node etcd check reports.")
+    private boolean acceptRisk;
+
     @Override
     public Integer call() throws InterruptedException {
       return run(
           "switch",
           GOES_ON,
           (members, out, timeout) -> {
-            var steps = new SwitchSteps(members, force, out, System::nanoTime);
+            var steps = new SwitchSteps(members, force, acceptRisk, out, System::nanoTime);
             try {
               Steps.repeat("the switch", steps, timeout, out);
             } finally {
@@ -220,6 +262,39 @@ public final class EtcdMoveCommand implements Runnable {
               }
             }
           });
+    }
+  }
+
+  @Command(
+      name = "confirm",
+      description = {
+        "Confirms what the members cannot prove, such as the end of a silent etcd.",
+        "raft-node etcd status shows the question and its code."
+      },
+      exitCodeList = {
+        "0:the cluster has acted on the confirmation",
+        "1:the confirmation has no effect yet, or was rejected",
+        "2:invalid arguments"
+      })
+  static final class Confirm extends Subcommand {
+    @Option(
+        names = "--code",
+        required = true,
+        paramLabel = "CODE",
+        description = "The code of the question, such as shutdown-3fa2c1.")
+    private String code = "";
+
+    @Override
+    public Integer call() throws InterruptedException {
+      return run(
+          "confirm",
+          "the confirmation may have arrived. See raft-node etcd status",
+          (members, out, timeout) ->
+              Steps.repeat(
+                  "the confirmation",
+                  new ConfirmSteps(members, code.strip(), out, System::nanoTime),
+                  timeout,
+                  out));
     }
   }
 

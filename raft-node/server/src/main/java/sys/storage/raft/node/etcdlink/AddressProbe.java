@@ -3,8 +3,11 @@ package sys.storage.raft.node.etcdlink;
 import io.grpc.Metadata;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import sys.storage.raft.etcd.api.WatchCreateRequest;
@@ -18,6 +21,9 @@ import sys.storage.raft.node.standby.etcd.EtcdClient.Probe.Outcome;
 /**
  * Finds out who answers at some URLs. It opens a watch, because that is the one call to which every
  * release of etcd responds with its cluster ID, even without a login and without a leader.
+ *
+ * <p>The watch stays open. A refused connection does not show that etcd has ended: after SIGTERM it
+ * serves open streams for several seconds, and a firewall may refuse in its place. Thread-safe.
  */
 final class AddressProbe {
   private static final WatchRequest ONE_KEY =
@@ -25,34 +31,66 @@ final class AddressProbe {
           .setCreateRequest(WatchCreateRequest.newBuilder().setKey(EtcdConnection.ZERO))
           .build();
 
-  private AddressProbe() {}
+  private final EtcdConnector connector;
+  private final Map<String, OpenWatch> watches = new ConcurrentHashMap<>();
 
-  static List<Probe> run(EtcdConnector connector, List<String> urls, Duration timeout)
-      throws InterruptedException {
+  private record OpenWatch(EtcdConnection connection, Responses<WatchResponse> responses) {}
+
+  AddressProbe(EtcdConnector connector) {
+    this.connector = connector;
+  }
+
+  List<Probe> run(List<String> urls, Duration timeout) throws InterruptedException {
     List<Callable<Probe>> probes =
-        urls.stream().<Callable<Probe>>map(url -> () -> probe(connector, url, timeout)).toList();
+        urls.stream().<Callable<Probe>>map(url -> () -> probe(url, timeout)).toList();
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       return threads.invokeAll(probes).stream().map(Future::resultNow).toList();
     }
   }
 
-  private static Probe probe(EtcdConnector connector, String url, Duration timeout)
-      throws InterruptedException {
-    var headers = new Metadata();
-    headers.put(EtcdOnlyCalls.HEADER, EtcdOnlyCalls.PROBE);
-    try (EtcdConnection connection = connector.connect(url)) {
-      WatchResponse answer =
-          connection.start(WatchGrpc.getWatchMethod(), ONE_KEY, headers).take(timeout);
-      long id = answer.getHeader().getClusterId();
+  private Probe probe(String url, Duration timeout) throws InterruptedException {
+    try {
+      long id = watch(url, timeout).getHeader().getClusterId();
       // etcd's gRPC proxy may send an empty header.
       OptionalLong cluster = id == 0 ? OptionalLong.empty() : OptionalLong.of(id);
       return new Probe(url, Outcome.ANSWERED, cluster, "etcd answers");
     } catch (CallFailure failure) {
-      return new Probe(url, outcome(failure), OptionalLong.empty(), failure.reason());
+      Outcome outcome = outcome(failure);
+      OpenWatch earlier = watches.get(url);
+      return outcome == Outcome.REFUSED && earlier != null && !earlier.responses.hasEnded()
+          ? new Probe(
+              url,
+              Outcome.STILL_CONNECTED,
+              OptionalLong.empty(),
+              "new connections are refused, but an older one is still open")
+          : new Probe(url, outcome, OptionalLong.empty(), failure.reason());
     } catch (IllegalArgumentException _) {
       // An etcd member may advertise a Unix socket.
       return new Probe(url, Outcome.TIMED_OUT, OptionalLong.empty(), "the URL cannot be called");
     }
+  }
+
+  private WatchResponse watch(String url, Duration timeout)
+      throws CallFailure, InterruptedException {
+    var headers = new Metadata();
+    headers.put(EtcdOnlyCalls.HEADER, EtcdOnlyCalls.PROBE);
+    EtcdConnection connection = connector.connect(url);
+    try {
+      Responses<WatchResponse> responses =
+          connection.start(WatchGrpc.getWatchMethod(), ONE_KEY, headers);
+      WatchResponse answer = responses.take(timeout);
+      Optional.ofNullable(watches.put(url, new OpenWatch(connection, responses)))
+          .ifPresent(replaced -> replaced.connection.close());
+      return answer;
+    } catch (CallFailure | InterruptedException e) {
+      connection.close();
+      throw e;
+    }
+  }
+
+  void hangUp() {
+    watches.values().forEach(it -> it.connection.close());
+    watches.clear();
   }
 
   private static Outcome outcome(CallFailure failure) {

@@ -11,8 +11,11 @@ import java.util.Optional;
 import sys.storage.raft.etcd.api.AuthGrpc;
 import sys.storage.raft.etcd.api.AuthenticateRequest;
 import sys.storage.raft.etcd.api.KVGrpc;
+import sys.storage.raft.etcd.api.MaintenanceGrpc;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.ResponseHeader;
+import sys.storage.raft.etcd.api.StatusRequest;
+import sys.storage.raft.etcd.api.StatusResponse;
 import sys.storage.raft.node.etcd.EtcdOnlyCalls;
 
 /** A connection to one endpoint of etcd. Thread-safe. */
@@ -97,6 +100,10 @@ final class EtcdConnection implements AutoCloseable {
   /** Makes a linearizable read, after which the member has applied all earlier commits. */
   ResponseHeader catchUp() throws CallFailure, InterruptedException {
     return call(KVGrpc.getRangeMethod(), ONE_KEY).getHeader();
+  }
+
+  StatusResponse status() throws CallFailure, InterruptedException {
+    return call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
   }
 
   void readWithoutToken() throws CallFailure, InterruptedException {

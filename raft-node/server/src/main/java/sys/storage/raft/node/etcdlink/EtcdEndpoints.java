@@ -83,6 +83,11 @@ final class EtcdEndpoints implements AutoCloseable {
     return shared.orElseThrow();
   }
 
+  /** Closes only the connection of these endpoints, and leaves the connector's others open. */
+  synchronized void hangUp() {
+    shared.ifPresent(EtcdConnection::close);
+  }
+
   synchronized void abort() {
     aborts.incrementAndGet();
     connector.disconnect();

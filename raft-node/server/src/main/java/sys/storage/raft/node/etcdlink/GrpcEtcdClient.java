@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import sys.storage.raft.client.admin.PrimaryAccess;
@@ -34,6 +35,7 @@ import sys.storage.raft.etcd.api.KVGrpc;
 import sys.storage.raft.etcd.api.LeaseGrpc;
 import sys.storage.raft.etcd.api.LeaseLeasesRequest;
 import sys.storage.raft.etcd.api.LeaseLeasesResponse;
+import sys.storage.raft.etcd.api.LeaseRevokeRequest;
 import sys.storage.raft.etcd.api.LeaseStatus;
 import sys.storage.raft.etcd.api.LeaseTimeToLiveRequest;
 import sys.storage.raft.etcd.api.MaintenanceGrpc;
@@ -42,8 +44,11 @@ import sys.storage.raft.etcd.api.MemberListResponse;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.ResponseHeader;
+import sys.storage.raft.etcd.api.StatusRequest;
+import sys.storage.raft.etcd.api.StatusResponse;
 import sys.storage.raft.node.standby.PrimaryClient;
 import sys.storage.raft.node.standby.etcd.EtcdClient;
+import sys.storage.raft.node.standby.etcd.EtcdRelease;
 
 /** Calls an etcd cluster of release 3.4 or later over gRPC. Thread-safe. */
 public final class GrpcEtcdClient implements EtcdClient, AutoCloseable {
@@ -57,7 +62,13 @@ public final class GrpcEtcdClient implements EtcdClient, AutoCloseable {
   private final PrimaryAccess access;
   private final EtcdConnector connector;
   private final EtcdEndpoints endpoints;
-  private final Etcd34Auth etcd34;
+  private final EtcdMetricsReader metrics;
+  private final AddressProbe probes;
+  private final Map<String, GrpcEtcdClient> singleUrls = new ConcurrentHashMap<>();
+
+  /** The release of each member that has answered. */
+  private final Map<Long, EtcdRelease> releases;
+
   private volatile OptionalLong clusterId = OptionalLong.empty();
 
   /**
@@ -73,7 +84,31 @@ public final class GrpcEtcdClient implements EtcdClient, AutoCloseable {
     this.access = access;
     this.connector = new EtcdConnector(access, silence);
     this.endpoints = new EtcdEndpoints(access.endpoints(), connector);
-    this.etcd34 = new Etcd34Auth(connector.tls());
+    this.metrics = new EtcdMetricsReader(connector.tls());
+    this.probes = new AddressProbe(connector);
+    this.releases = new ConcurrentHashMap<>();
+  }
+
+  private GrpcEtcdClient(GrpcEtcdClient all, String url) {
+    this.access = all.access;
+    this.connector = all.connector;
+    this.endpoints = new EtcdEndpoints(List.of(url), connector);
+    this.metrics = all.metrics;
+    this.probes = all.probes;
+    this.releases = all.releases;
+    this.clusterId = all.clusterId;
+  }
+
+  @Override
+  public EtcdClient at(String url) {
+    return singleUrls.computeIfAbsent(url, _ -> new GrpcEtcdClient(this, url));
+  }
+
+  @Override
+  public void hangUp() {
+    singleUrls.values().forEach(it -> it.endpoints.hangUp());
+    singleUrls.clear();
+    probes.hangUp();
   }
 
   public PrimaryAccess access() {
@@ -133,16 +168,89 @@ public final class GrpcEtcdClient implements EtcdClient, AutoCloseable {
   }
 
   @Override
-  public List<String> memberUrls() throws IOException, InterruptedException {
+  public List<Member> members() throws IOException, InterruptedException {
     return readLocalState(
             ClusterGrpc.getMemberListMethod(),
             MemberListRequest.getDefaultInstance(),
             MemberListResponse::getHeader)
         .getMembersList()
         .stream()
-        .flatMap(member -> member.getClientURLsList().stream())
-        .distinct()
+        .map(member -> new Member(member.getID(), List.copyOf(member.getClientURLsList())))
         .toList();
+  }
+
+  @Override
+  public MemberStatus status() throws IOException, InterruptedException {
+    return endpoints.ask(this::readStatus);
+  }
+
+  private MemberStatus readStatus(EtcdConnection etcd) throws IOException, InterruptedException {
+    StatusResponse status = etcd.status();
+    checkCluster(etcd, status.getHeader());
+    // The proxy answers this call itself, and without a header. A learner refuses it.
+    boolean proxied =
+        !status.getIsLearner()
+            && etcd.call(ClusterGrpc.getMemberListMethod(), MemberListRequest.getDefaultInstance())
+                    .getHeader()
+                    .getClusterId()
+                == 0;
+    OptionalLong quota =
+        status.getDbSizeQuota() == 0
+            ? metrics.quota(etcd)
+            : OptionalLong.of(status.getDbSizeQuota());
+    OptionalLong room =
+        quota.stream().map(it -> it < 0 ? Long.MAX_VALUE : it - status.getDbSize()).findFirst();
+    return new MemberStatus(
+        status.getHeader().getMemberId(),
+        noteRelease(status),
+        EtcdRelease.parse(status.getStorageVersion()),
+        room,
+        proxied);
+  }
+
+  private EtcdRelease noteRelease(StatusResponse status) {
+    EtcdRelease release = EtcdRelease.parse(status.getVersion());
+    releases.put(status.getHeader().getMemberId(), release);
+    return release;
+  }
+
+  /** A log entry reaches all members, so one member of such a release is enough. */
+  private boolean mustAvoidLoggedReads() {
+    return releases.values().stream().anyMatch(EtcdRelease::isHarmedByLoggedReads);
+  }
+
+  @Override
+  public LogPosition logPosition() throws IOException, InterruptedException {
+    StatusResponse status = currentStatus();
+    return new LogPosition(
+        status.getRaftTerm(), status.getRaftAppliedIndex(), status.getRaftIndex());
+  }
+
+  private StatusResponse currentStatus() throws IOException, InterruptedException {
+    return readLocalState(
+        MaintenanceGrpc.getStatusMethod(),
+        StatusRequest.getDefaultInstance(),
+        StatusResponse::getHeader);
+  }
+
+  @Override
+  public boolean refusesWrites() throws IOException, InterruptedException {
+    return endpoints.ask(
+        current(
+            etcd -> {
+              try {
+                // No lease has the ID 0, and NOSPACE alone would let a revocation through.
+                var _ =
+                    etcd.call(
+                        LeaseGrpc.getLeaseRevokeMethod(), LeaseRevokeRequest.getDefaultInstance());
+                return false;
+              } catch (CallFailure failure) {
+                if (!failure.says("corrupt cluster") && !failure.says("lease not found")) {
+                  throw failure;
+                }
+                return failure.says("corrupt cluster");
+              }
+            }));
   }
 
   @Override
@@ -243,13 +351,25 @@ public final class GrpcEtcdClient implements EtcdClient, AutoCloseable {
   }
 
   private AuthState readAuthState(EtcdConnection etcd) throws IOException, InterruptedException {
+    EtcdRelease release = noteRelease(etcd.status());
+    if (mustAvoidLoggedReads()) {
+      AuthState state = metrics.authState(etcd);
+      if (state.revision().isPresent()) {
+        return state;
+      }
+      if (release.isHarmedByLoggedReads()) {
+        throw new PrimaryClient.Refused(
+            "%s runs etcd %s, which may fail to restart if it is asked for its users again and again: upgrade it, or let the members read /metrics there"
+                .formatted(etcd.url(), release));
+      }
+    }
     try {
       AuthStatusResponse status =
           etcd.call(AuthGrpc.getAuthStatusMethod(), AuthStatusRequest.getDefaultInstance());
       return new AuthState(status.getEnabled(), OptionalLong.of(status.getAuthRevision()));
     } catch (CallFailure failure) {
       if (failure.isUnimplemented()) {
-        return etcd34.read(etcd);
+        return metrics.authState(etcd);
       }
       throw failure;
     }
@@ -285,6 +405,10 @@ public final class GrpcEtcdClient implements EtcdClient, AutoCloseable {
 
   @Override
   public List<AlarmMember> alarms() throws IOException, InterruptedException {
+    // The status lists the alarms as text, and needs no log entry.
+    if (mustAvoidLoggedReads() && currentStatus().getErrorsCount() == 0) {
+      return List.of();
+    }
     return alarm(AlarmAction.GET, AlarmType.NONE, 0);
   }
 
@@ -309,7 +433,7 @@ public final class GrpcEtcdClient implements EtcdClient, AutoCloseable {
 
   @Override
   public List<Probe> probe(List<String> urls, Duration timeout) throws InterruptedException {
-    return AddressProbe.run(connector, urls, timeout);
+    return probes.run(urls, timeout);
   }
 
   /** Fails the calls, watches and snapshots in progress. Later calls connect again. */
@@ -320,6 +444,6 @@ public final class GrpcEtcdClient implements EtcdClient, AutoCloseable {
   @Override
   public void close() {
     endpoints.close();
-    etcd34.close();
+    metrics.close();
   }
 }

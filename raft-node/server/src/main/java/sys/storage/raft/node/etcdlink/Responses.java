@@ -97,6 +97,14 @@ final class Responses<A extends Message> {
             "no answer for %d ms".formatted(silence.toMillis())));
   }
 
+  boolean hasEnded() {
+    return arrived.contains(Optional.<A>empty());
+  }
+
+  void cancel() {
+    call.cancel("the responses are no longer needed", null);
+  }
+
   long silentNanos() {
     return System.nanoTime() - movedNanos;
   }

@@ -18,7 +18,7 @@ final class RevisionAssembler {
   /** The heap of an event's objects, which dominates in the deletion of a large range. */
   private static final int EVENT_BYTES = 128;
 
-  private final long first;
+  private long awaited;
   private final Queue<Revision> whole = new ArrayDeque<>();
   private long wholeBytes;
   private List<Event> partial = new ArrayList<>();
@@ -29,7 +29,14 @@ final class RevisionAssembler {
    * @param first earlier revisions are left out
    */
   RevisionAssembler(long first) {
-    this.first = first;
+    this.awaited = first;
+  }
+
+  /**
+   * The first revision that is not complete yet. Earlier ones are left out if they arrive again.
+   */
+  long awaited() {
+    return awaited;
   }
 
   void add(WatchResponse response) throws EtcdClient.TooLarge {
@@ -38,7 +45,7 @@ final class RevisionAssembler {
         complete();
         number = event.getKv().getModRevision();
       }
-      if (number >= first) {
+      if (number >= awaited) {
         partial.add(event);
         partialBytes += bytes(event);
       }
@@ -61,6 +68,7 @@ final class RevisionAssembler {
     if (!partial.isEmpty()) {
       whole.add(new Revision(number, partial));
       wholeBytes += partialBytes;
+      awaited = number + 1;
       partial = new ArrayList<>();
       partialBytes = 0;
     }

@@ -5,7 +5,11 @@ import static sys.storage.raft.node.voters.Steps.result;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import sys.storage.raft.client.Answer;
+import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminRequest;
+import sys.storage.raft.client.admin.AdminResult;
+import sys.storage.raft.client.admin.EtcdMoveApi;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.client.admin.StandbyStatus;
@@ -82,11 +86,21 @@ public final class FollowSteps implements Steps.Step {
             leader.cluster(),
             leader.epoch(),
             Optional.of(AccessVersions.versioned(etcd, leader.cluster())));
-    result(leader.api().setPrimaryAccess(request));
+    store(leader.api(), request);
     for (NodeStatus voter : members.voters(leader, this::warn)) {
-      result(members.api(voter).setPrimaryAccess(request));
+      store(members.api(voter), request);
     }
     equippedTerm = leader.status().term();
+  }
+
+  private static void store(EtcdMoveApi member, AdminRequest.SetPrimaryAccess request)
+      throws Failure, NotYet {
+    Answer<AdminResult.Standby> answer = member.setPrimaryAccess(request);
+    if (answer instanceof Answer.Refused<?>(Problem problem)
+        && problem.type().equals(Problem.BAD_REQUEST)) {
+      throw new Failure(problem.detail());
+    }
+    result(answer);
   }
 
   private void warn(String silent) {

@@ -5,11 +5,13 @@ import static sys.storage.raft.node.voters.Steps.result;
 import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.client.admin.AdminRequest;
+import sys.storage.raft.client.admin.EtcdCheckResult;
 import sys.storage.raft.client.admin.EtcdMoveApi;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.voters.Steps.Failure;
 import sys.storage.raft.node.voters.Steps.NotYet;
@@ -43,6 +45,29 @@ record Leader(NodeStatus status, EtcdMoveApi api) {
 
   Optional<EtcdSwitch> etcdSwitch() {
     return standby().copying().flatMap(Copying::etcd);
+  }
+
+  Optional<StandbyStatus.Confirmation> confirmation() {
+    return etcdSwitch().flatMap(EtcdSwitch::confirmation);
+  }
+
+  boolean isCopying(String state) {
+    return standby().copying().filter(it -> it.state().equals(state)).isPresent();
+  }
+
+  EtcdCheckResult check() throws Failure, NotYet {
+    if (status
+        .featureLevel()
+        .filter(it -> FeatureLevel.ETCD_FINDINGS.isActiveAt(it.highest()))
+        .isEmpty()) {
+      throw new Failure(
+          "the leader runs a release that cannot check etcd: upgrade all members first");
+    }
+    return result(api.checkEtcd());
+  }
+
+  void confirm(String code) throws Failure, NotYet {
+    result(api.confirm(new AdminRequest.Confirm(cluster(), epoch(), code)));
   }
 
   boolean isAt(String step) {

@@ -4,6 +4,7 @@ import java.util.function.Consumer;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
+import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.voters.Steps;
 import sys.storage.raft.node.voters.Steps.Failure;
@@ -22,9 +23,34 @@ public record StatusReport(Members members, Consumer<String> out) implements Ste
     if (leader.hasRole(StandbyStatus.PRIMARY)) {
       out.accept(
           standby.promotion().map(StatusReport::tookOver).orElse("this cluster follows no etcd"));
+      members.voters(leader, _ -> {}).stream()
+          .flatMap(
+              it ->
+                  it
+                      .standby()
+                      .flatMap(StandbyStatus::promotion)
+                      .flatMap(StandbyStatus.Promotion::etcdAnswersAt)
+                      .stream())
+          .findFirst()
+          .ifPresent(
+              url ->
+                  out.accept(
+                      "warning: the replaced etcd answers at "
+                          + url
+                          + ": stop it, because its clients read old data and keep their locks there"));
       return true;
     }
     standby.copying().ifPresent(this::print);
+    leader
+        .etcdSwitch()
+        .flatMap(EtcdSwitch::check)
+        .ifPresent(
+            it ->
+                out.accept(
+                    "check: "
+                        + (it.passed() ? "passed" : "failed")
+                        + " (raft-node etcd check shows the findings)"));
+    leader.confirmation().ifPresent(it -> out.accept("confirmation: " + it.code()));
     for (NodeStatus voter :
         members.voters(leader, name -> out.accept("warning: " + name + " does not answer"))) {
       if (Members.accessVersion(voter).isEmpty()) {

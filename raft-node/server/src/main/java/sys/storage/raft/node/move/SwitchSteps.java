@@ -9,8 +9,10 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import sys.storage.raft.client.admin.AdminRequest;
+import sys.storage.raft.client.admin.EtcdCheckResult;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
 import sys.storage.raft.node.remedy.Remedy;
 import sys.storage.raft.node.voters.Steps;
@@ -26,17 +28,24 @@ public final class SwitchSteps implements Steps.Step {
 
   private final Members members;
   private final boolean forced;
+  private final boolean acceptsRisk;
   private final Consumer<String> progress;
   private final LongSupplier nanos;
   private final CopyProgress copy;
   private boolean begun;
+  private Optional<EtcdCheckResult> printed = Optional.empty();
   private boolean mayStopEtcd;
   private OptionalLong switchedNanos = OptionalLong.empty();
 
   public SwitchSteps(
-      Members members, boolean forced, Consumer<String> progress, LongSupplier nanos) {
+      Members members,
+      boolean forced,
+      boolean acceptsRisk,
+      Consumer<String> progress,
+      LongSupplier nanos) {
     this.members = members;
     this.forced = forced;
+    this.acceptsRisk = acceptsRisk;
     this.progress = progress;
     this.nanos = nanos;
     this.copy = new CopyProgress(nanos);
@@ -65,9 +74,15 @@ public final class SwitchSteps implements Steps.Step {
     }
     begun = true;
     members.shareAccess(leader, forced);
+    Optional<EtcdCheckResult> check = leader.etcdSwitch().flatMap(EtcdSwitch::check);
+    if (check.isPresent()) {
+      printOnce(check.get());
+      accept(leader, check.get());
+    }
     if (leader.etcdSwitch().isPresent()) {
       announce(leader);
     }
+
     // A forced switch overrules a refusal after some time.
     throw forced ? copy.describe(leader) : copy.obstacle(leader);
   }
@@ -79,8 +94,12 @@ public final class SwitchSteps implements Steps.Step {
           "the switch was undone, so keep etcd running. " + Remedy.SWITCH_FROM_ETCD.text());
     }
     members.shareAccess(leader, forced);
-    if (leader.etcdSwitch().isEmpty()) {
+    if (leader.etcdSwitch().isEmpty() || (!forced && leader.isCopying(Copying.REFUSED))) {
       throw copy.obstacle(leader);
+    }
+    // A forced switch must begin even if etcd is lost.
+    if (!forced || leader.isCopying(Copying.FOLLOWING)) {
+      check(leader);
     }
     result(
         leader
@@ -90,6 +109,46 @@ public final class SwitchSteps implements Steps.Step {
                     leader.cluster(), leader.epoch(), leader.standby().roleVersion())));
     begun = true;
     progress.accept("the switch has begun: keep etcd running until this command says otherwise");
+  }
+
+  /**
+   * The leader checks again by itself. This check keeps a refused switch from waiting there, and
+   * from starting unattended later.
+   */
+  private void check(Leader leader) throws Failure, NotYet {
+    EtcdCheckResult result = leader.check();
+    printOnce(result);
+    boolean onlyRisks = CheckSteps.acceptance(result).isPresent();
+    if (!result.passed() && !(onlyRisks ? acceptsRisk : forced)) {
+      throw new Failure("refused, and etcd is unchanged: " + CheckSteps.advice(result));
+    }
+    accept(leader, result);
+  }
+
+  /**
+   * Accepts only the risks that the command has printed first, and none that arises during the
+   * switch.
+   */
+  private void accept(Leader leader, EtcdCheckResult check) throws Failure, NotYet {
+    Optional<String> code = CheckSteps.acceptance(check);
+    if (acceptsRisk
+        && code.isPresent()
+        && printed.orElseThrow().findings().containsAll(risks(check))) {
+      leader.confirm(code.get());
+    }
+  }
+
+  private static List<EtcdCheckResult.Finding> risks(EtcdCheckResult check) {
+    return check.findings().stream()
+        .filter(it -> it.severity().equals(EtcdCheckResult.Finding.RISK))
+        .toList();
+  }
+
+  private void printOnce(EtcdCheckResult check) {
+    if (printed.isEmpty()) {
+      printed = Optional.of(check);
+      CheckSteps.print(check, progress);
+    }
   }
 
   private void announce(Leader leader) {

@@ -43,9 +43,7 @@ public final class UndoSteps implements Steps.Step {
     members.shareAccess(leader, false);
     if (!leader.isAt(EtcdSwitch.NONE)) {
       // A report of progress may date from the switch, and still ask the user to stop etcd.
-      boolean reachesEtcd =
-          leader.standby().copying().filter(it -> it.state().equals(Copying.FOLLOWING)).isPresent();
-      throw reachesEtcd
+      throw leader.isCopying(Copying.FOLLOWING)
           ? new NotYet("the leader is removing its alarm from etcd")
           : copy.obstacle(leader);
     }
@@ -56,6 +54,9 @@ public final class UndoSteps implements Steps.Step {
               .formatted(String.join(" and ", alarms)));
     }
     progress.accept("etcd accepts writes, and the cluster remains its standby");
+    if (leader.isCopying(Copying.REFUSED)) {
+      progress.accept("warning: " + copy.describe(leader).getMessage());
+    }
     return true;
   }
 

@@ -2,16 +2,19 @@ package sys.storage.raft.node.standbylink;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.client.admin.PromotionMode;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.node.etcdlink.GrpcEtcdClient;
 import sys.storage.raft.node.standby.MemberClusterAccess;
+import sys.storage.raft.node.standby.PrimaryClient;
 import sys.storage.raft.node.standby.StandbyFiles;
 import sys.storage.raft.node.standby.etcd.DownloadedEtcdSnapshots;
 import sys.storage.raft.node.standby.etcd.EtcdClient;
 import sys.storage.raft.node.standby.etcd.EtcdReplicator;
+import sys.storage.raft.node.state.lineage.EtcdSource;
 
 /** The link to a primary that is an etcd. */
 final class EtcdLink implements PrimaryLink {
@@ -47,6 +50,48 @@ final class EtcdLink implements PrimaryLink {
     if (open.isPresent() && !access.equals(Optional.of(open.get().access()))) {
       open.get().abort();
     }
+  }
+
+  /** Returns false if this member does not copy an etcd at the moment. */
+  boolean confirm(String code) {
+    Optional<EtcdReplicator> running = replicator;
+    running.ifPresent(it -> it.confirm(code));
+    return running.isPresent();
+  }
+
+  /**
+   * Tries new endpoints or credentials before they replace the stored ones.
+   *
+   * @throws IllegalArgumentException if they do not give root's rights in the copied etcd
+   */
+  void tryOut(PrimaryAccess next, PrimaryAccess stored) throws InterruptedException {
+    if (connectionOf(next).equals(connectionOf(stored))) {
+      return;
+    }
+    try (var etcd = new GrpcEtcdClient(next)) {
+      long found = etcd.head().clusterId();
+      long copied = cluster.state().lineage().etcd().map(EtcdSource::clusterId).orElse(found);
+      if (found != copied) {
+        throw new PrimaryClient.Refused(
+            "it leads to the etcd cluster %x, but this cluster is a copy of %x"
+                .formatted(found, copied));
+      }
+      var _ = etcd.users();
+    } catch (IOException e) {
+      // A forced switch must stay possible when etcd is lost.
+      if (e instanceof PrimaryClient.Refused
+          || !next.promotion().equals(Optional.of(PromotionMode.FORCED))) {
+        throw new IllegalArgumentException(
+            "the new access to etcd does not work, so the member keeps the old one: "
+                + e.getMessage(),
+            e);
+      }
+    }
+  }
+
+  private static List<?> connectionOf(PrimaryAccess access) {
+    return List.of(
+        access.endpoints(), access.login(), access.authority(), access.certificate(), access.key());
   }
 
   private Optional<EtcdClient> connect(Optional<PrimaryAccess> wanted) throws IOException {

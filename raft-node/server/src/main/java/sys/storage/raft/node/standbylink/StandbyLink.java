@@ -22,6 +22,7 @@ import sys.storage.raft.node.standby.StandbyAdmission;
 import sys.storage.raft.node.standby.StandbyFiles;
 import sys.storage.raft.node.standby.StoredPrimaryAccess;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
+import sys.storage.raft.node.state.lineage.EtcdFindings;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.tls.StandbyClientTls;
 
@@ -47,11 +48,13 @@ public final class StandbyLink implements AutoCloseable {
   private final Thread thread;
   private final ClusterLink toCluster;
   private final EtcdLink toEtcd;
+  private final FormerEtcd formerEtcd;
   private String logged = "";
 
   public StandbyLink(MemberClusterAccess cluster, StandbyFiles files) {
     this.cluster = cluster;
     this.files = files;
+    this.formerEtcd = new FormerEtcd(cluster, files);
     this.toCluster = new ClusterLink(cluster);
     this.toEtcd = new EtcdLink(cluster, files);
     this.access = new StoredPrimaryAccess(cluster.node(), files);
@@ -96,32 +99,44 @@ public final class StandbyLink implements AutoCloseable {
         lineage
             .promotion()
             .filter(_ -> lineage.standing().acceptsWrites())
-            .map(it -> lineage.etcd().isPresent() ? withEtcdRevision(it) : it),
+            .map(it -> lineage.etcd().isPresent() ? fromEtcd(it, lineage.etcdFindings()) : it),
         lineage.diverged());
   }
 
-  private static StandbyStatus.Promotion withEtcdRevision(StandbyStatus.Promotion done) {
+  private StandbyStatus.Promotion fromEtcd(StandbyStatus.Promotion done, EtcdFindings findings) {
+    // With this risk, etcd may have acknowledged a deletion after the leader's last look.
+    boolean proven = !findings.acceptedRisks().contains(EtcdFindings.Risk.LOST_DELETIONS);
     return new StandbyStatus.Promotion(
         done.revision(),
-        done.lossless(),
+        done.lossless() && proven,
         done.formerFenced(),
-        Optional.of(EtcdRevisions.toEtcd(done.revision())));
+        Optional.of(EtcdRevisions.toEtcd(done.revision())),
+        formerEtcd.answersAt());
   }
 
   /**
    * Stores the primary's endpoints and credentials, or deletes them if {@code next} is empty.
    *
    * @return whether anything changed
-   * @throws IllegalArgumentException when the certificates cannot be used
+   * @throws IllegalArgumentException when the certificates cannot be used, or a new access to etcd
+   *     does not work
    * @throws IOException when the data directory cannot be written
    */
-  public boolean setAccess(UUID clusterId, Optional<PrimaryAccess> next) throws IOException {
+  public boolean setAccess(UUID clusterId, Optional<PrimaryAccess> next)
+      throws IOException, InterruptedException {
     try {
       if (next.isPresent()) {
         var unused = StandbyClientTls.context(next.get());
       }
     } catch (IOException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
+    }
+    if (primary() instanceof Primary.Etcd(var stored) && stored.isPresent()) {
+      if (next.isEmpty() && cluster.state().lineage().etcd().isPresent()) {
+        files.keepFormerEtcd(clusterId, stored.get());
+      } else if (next.filter(PrimaryAccess::leadsToEtcd).isPresent()) {
+        toEtcd.tryOut(next.orElseThrow(), stored.get());
+      }
     }
     boolean changed = access.set(clusterId, next);
     if (changed) {
@@ -143,6 +158,16 @@ public final class StandbyLink implements AutoCloseable {
     try (var other = new HttpPrimaryClient(wanted.get(), Optional.empty())) {
       return Fencing.objectionToFollowing(cluster.state().lineage(), other);
     }
+  }
+
+  /**
+   * Hands a person's confirmation to the leader's work. Returns false if this member does not copy
+   * an etcd.
+   */
+  public boolean confirm(String code) {
+    boolean taken = toEtcd.confirm(code);
+    wake.release();
+    return taken;
   }
 
   /** Explains why a switch from etcd must not begin. */
@@ -184,6 +209,9 @@ public final class StandbyLink implements AutoCloseable {
         return copy();
       }
       toEtcd.close();
+      if (lineage.standing().acceptsWrites() && lineage.etcd().isPresent() && core.isPresent()) {
+        formerEtcd.look(lineage.etcd().get(), access.get().filter(PrimaryAccess::leadsToEtcd));
+      }
       if (lineage.mustFenceFormer()
           && primary() instanceof Primary.Cluster(var former)
           && former.isPresent()) {

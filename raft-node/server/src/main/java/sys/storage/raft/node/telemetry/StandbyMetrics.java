@@ -31,6 +31,14 @@ public final class StandbyMetrics {
         .description("The standby has every write of this age; NaN except on a standby's leader")
         .register(registry);
     Gauge.builder(
+            "raft.former.etcd.answers",
+            () ->
+                status.get().promotion().flatMap(StandbyStatus.Promotion::etcdAnswersAt).isPresent()
+                    ? 1
+                    : 0)
+        .description("1 while the etcd from which the cluster has taken over answers")
+        .register(registry);
+    Gauge.builder(
             "raft.standby.delay.revisions",
             () -> status.get().copying().map(it -> (double) it.delayRevisions()).orElse(Double.NaN))
         .description("Revisions that the standby lacks; NaN except on a standby's leader")

@@ -265,7 +265,22 @@ class GrpcEtcdClientTest {
 
   @Test
   void aLargeMetricIsReadExactly() {
-    assertThat(Etcd34Auth.value("# TYPE a gauge\nab 1\na 1.234567e+06\n", "a "))
+    assertThat(EtcdMetricsReader.value("# TYPE a gauge\nab 1\na 1.234567e+06\n", "a "))
         .hasValue(1_234_567);
+  }
+
+  @Test
+  void aClosedPortIsNoRefusalWhileEtcdStillServesItsStreams() throws Exception {
+    var unused = etcd.acceptWatches();
+    List<String> url = List.of(etcd.url());
+    assertThat(outcome(PATIENCE)).isEqualTo(Outcome.ANSWERED);
+    etcd.closePort();
+    await()
+        .atMost(PATIENCE)
+        .until(() -> client.probe(url, PATIENCE).getFirst().outcome() == Outcome.STILL_CONNECTED);
+    etcd.close();
+    await()
+        .atMost(PATIENCE)
+        .until(() -> client.probe(url, PATIENCE).getFirst().outcome() == Outcome.REFUSED);
   }
 }

@@ -144,7 +144,7 @@ class RealEtcdLinkTest {
     client.raiseAlarm(-77);
     assertThatThrownBy(() -> put("late")).hasMessageContaining("corrupt cluster");
     assertThat(client.alarms()).extracting(AlarmMember::getMemberID).containsExactly(-77L);
-    assertThat(client.memberUrls()).containsExactly(url);
+    assertThat(client.members().getFirst().clientUrls()).containsExactly(url);
     assertThat(client.leaseIds()).containsExactly(3L);
     assertThat(client.leases(List.of(3L, 4L)))
         .extracting(EtcdClient.Lease::grantedSeconds)

@@ -109,6 +109,11 @@ final class ScriptedEtcd implements AutoCloseable {
     return first;
   }
 
+  /** Goes on serving the open streams, as etcd does after SIGTERM. */
+  void closePort() {
+    server.shutdown();
+  }
+
   @Override
   public void close() {
     server.shutdownNow();

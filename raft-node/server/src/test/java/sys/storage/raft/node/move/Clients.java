@@ -1,7 +1,5 @@
 package sys.storage.raft.node.move;
 
-import static sys.storage.raft.node.testing.EtcdClient.bytes;
-
 import com.google.common.collect.Iterables;
 import com.google.protobuf.MessageLite;
 import io.grpc.Channel;
@@ -31,7 +29,7 @@ final class Clients implements Closeable {
   final Endpoints endpoints;
   final Leases leases;
   private final Site site;
-  private final Accounts accounts;
+  final Accounts accounts;
   private final EventLog events = new EventLog();
   private final RecordedCalls calls = new RecordedCalls(events);
   private final EtcdRequests requests;
@@ -40,6 +38,8 @@ final class Clients implements Closeable {
 
   /** The highest compaction that may have taken effect. */
   private final AtomicLong compacted = new AtomicLong(1);
+
+  private volatile boolean compacts = true;
 
   Clients(Site site) {
     this.site = site;
@@ -86,11 +86,12 @@ final class Clients implements Closeable {
   }
 
   long put(String key) {
-    var request = PutRequest.newBuilder().setKey(bytes(key)).build();
-    return endpoints
-        .insist("a put", channel -> KVGrpc.newBlockingStub(channel).put(request))
-        .getHeader()
-        .getRevision();
+    return endpoints.put(key, 0);
+  }
+
+  /** Keeps the history for a client that waits, which would lose its watch on etcd too. */
+  void stopCompacting() {
+    compacts = false;
   }
 
   /** Compacts all that the watch has seen. */
@@ -169,21 +170,23 @@ final class Clients implements Closeable {
       case TxnRequest txn -> keys.txn(readingNewest(txn));
       case LeaseGrantRequest grant -> lessor.leaseGrant(grant);
       case LeaseRevokeRequest revocation -> lessor.leaseRevoke(revocation);
-      case CompactionRequest _ -> compact(channel, Math.max(1, events.revision() - KEPT_REVISIONS));
+      case CompactionRequest _ when compacts ->
+          compact(channel, Math.max(1, events.revision() - KEPT_REVISIONS));
       default -> sendRandomRequest(channel); // Nothing would check the answer to a read.
     };
   }
 
   /**
    * If a transaction reads a revision that etcd 3.6 does not have, only the member that was called
-   * refuses it, and etcd's members diverge: https://github.com/etcd-io/etcd/issues/18667.
+   * refuses it, and etcd's members diverge: https://github.com/etcd-io/etcd/issues/18667. An
+   * unknown sort target crashes etcd 3.5.
    */
   private static TxnRequest readingNewest(TxnRequest original) {
     TxnRequest.Builder txn = original.toBuilder();
     for (var operation :
         Iterables.concat(txn.getSuccessBuilderList(), txn.getFailureBuilderList())) {
       if (operation.hasRequestRange()) {
-        operation.getRequestRangeBuilder().clearRevision();
+        operation.getRequestRangeBuilder().clearRevision().clearSortTarget().clearSortOrder();
       } else if (operation.hasRequestTxn()) {
         operation.setRequestTxn(readingNewest(operation.getRequestTxn()));
       }

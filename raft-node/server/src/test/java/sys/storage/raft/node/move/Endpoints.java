@@ -2,6 +2,7 @@ package sys.storage.raft.node.move;
 
 import static sys.storage.harness.patience.Eventually.await;
 
+import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -25,9 +26,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import sys.storage.raft.etcd.api.AlarmMember;
+import sys.storage.raft.etcd.api.AlarmRequest;
+import sys.storage.raft.etcd.api.AlarmType;
 import sys.storage.raft.etcd.api.AuthGrpc;
 import sys.storage.raft.etcd.api.AuthenticateRequest;
 import sys.storage.raft.etcd.api.KVGrpc;
+import sys.storage.raft.etcd.api.MaintenanceGrpc;
+import sys.storage.raft.etcd.api.PutRequest;
 
 /** Calls the three hosts in turn, and logs in again when it must, like etcd's own client. */
 final class Endpoints implements Closeable {
@@ -67,6 +73,33 @@ final class Endpoints implements Closeable {
   /** Makes calls that have no deadline. */
   <T> T stream(Function<Channel, T> calls) {
     return callAt(channels.get(turn.getAndIncrement() % site.hosts.size()), calls);
+  }
+
+  /** Makes calls without a login. */
+  <T> T anonymously(Function<Channel, T> calls) {
+    return calls.apply(withDeadline(channels.getFirst()));
+  }
+
+  long put(String key, int valueBytes) {
+    var request =
+        PutRequest.newBuilder()
+            .setKey(ByteString.copyFromUtf8(key))
+            .setValue(ByteString.copyFrom(new byte[valueBytes]))
+            .build();
+    return insist("a put", channel -> KVGrpc.newBlockingStub(channel).put(request))
+        .getHeader()
+        .getRevision();
+  }
+
+  List<AlarmMember> alarm(AlarmRequest.AlarmAction action, AlarmType type) {
+    var request = AlarmRequest.newBuilder().setAction(action).setAlarm(type).setMemberID(1).build();
+    return insist(
+            "etcd's alarms", channel -> MaintenanceGrpc.newBlockingStub(channel).alarm(request))
+        .getAlarmsList();
+  }
+
+  List<AlarmMember> alarms() {
+    return alarm(AlarmRequest.AlarmAction.GET, AlarmType.NONE);
   }
 
   /** Waits until each host serves a read. */

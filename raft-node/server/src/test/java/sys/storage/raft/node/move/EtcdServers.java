@@ -5,21 +5,44 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import sys.storage.harness.patience.FreePorts;
 
 /** A real etcd cluster. */
 final class EtcdServers extends Servers {
   private final Path program;
-  private final int peerPort = FreePorts.next();
+  private final int peerPort;
 
-  EtcdServers(Site site, String name, Path program, int port) {
+  /** If present, the members reach etcd only through this, and etcd advertises its port. */
+  private final Optional<Gateway> gateway;
+
+  EtcdServers(Site site, String name, Path program, int port, Optional<Gateway> gateway) {
+    this(site, name, program, port, gateway, FreePorts.next());
+  }
+
+  private EtcdServers(
+      Site site, String name, Path program, int port, Optional<Gateway> gateway, int peerPort) {
     super(site, name, port);
     this.program = program;
+    this.gateway = gateway;
+    this.peerPort = peerPort;
+  }
+
+  /**
+   * Returns another etcd with the same cluster ID and advertised URLs, which the clients do not
+   * reach.
+   */
+  EtcdServers twin(Path otherProgram) {
+    return new EtcdServers(site, "twin", otherProgram, FreePorts.next(), gateway, peerPort);
   }
 
   List<String> clientFlags() {
-    return site.clientFlags(site.hosts, port);
+    return site.clientFlags(site.hosts, advertisedPort());
+  }
+
+  private int advertisedPort() {
+    return gateway.map(it -> it.port).orElse(port);
   }
 
   void restore(Path etcdutl, Path file) throws IOException {
@@ -33,7 +56,7 @@ final class EtcdServers extends Servers {
     var flags = new ArrayList<>(identity(host));
     flags.add("--listen-peer-urls=" + peerUrl(host));
     flags.add("--listen-client-urls=" + site.url(host, port));
-    flags.add("--advertise-client-urls=" + site.url(host, port));
+    flags.add("--advertise-client-urls=" + site.url(host, advertisedPort()));
     flags.add("--bcrypt-cost=4");
     if (site.plan.secure()) {
       flags.add("--cert-file=" + site.tls.resolve("tls.crt"));
@@ -41,7 +64,15 @@ final class EtcdServers extends Servers {
       flags.add("--trusted-ca-file=" + site.tls.resolve("ca.crt"));
       flags.add("--client-cert-auth");
     }
-    return spawn(host, program, flags);
+    flags.addAll(extraFlags);
+    Closeable process = spawn(host, program, flags);
+    if (gateway.isPresent()) {
+      gateway.get().open(host, port);
+    }
+    return () -> {
+      process.close();
+      gateway.ifPresent(it -> it.refuse(host));
+    };
   }
 
   private List<String> identity(String host) {

@@ -12,6 +12,7 @@ final class Faults {
   private final MemberServers members;
   private final Clients clients;
   private final Random random;
+  private int spared;
 
   Faults(Site site, EtcdServers etcd, MemberServers members, Clients clients) {
     this.site = site;
@@ -94,7 +95,11 @@ final class Faults {
     members.kill(leader.member().name());
   }
 
+  void spareLastHost() {
+    spared = 1;
+  }
+
   private String anyHost() {
-    return site.hosts.get(random.nextInt(site.hosts.size()));
+    return site.hosts.get(random.nextInt(site.hosts.size() - spared));
   }
 }

@@ -29,7 +29,7 @@ final class Leases {
 
   private final Endpoints endpoints;
   private final AtomicLong nextShort = new AtomicLong(FIRST_SHORT);
-  private final long holderSeconds = Patience.stretched(Duration.ofSeconds(30)).toSeconds();
+  private final long holderSeconds = Patience.stretched(Duration.ofSeconds(60)).toSeconds();
   private ByteString heldKey = ByteString.EMPTY;
 
   Leases(Endpoints endpoints) {

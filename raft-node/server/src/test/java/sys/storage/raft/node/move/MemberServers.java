@@ -97,7 +97,7 @@ final class MemberServers extends Servers {
     try (var logs = Files.newDirectoryStream(site.directory, "member*.log")) {
       for (Path log : logs) {
         assertThat(Files.readAllLines(log))
-            .filteredOn(line -> line.contains("the copy of etcd is loaded again"))
+            .filteredOn(line -> line.contains("the copy of etcd is in doubt"))
             .as("the repairs in %s", log)
             .isEmpty();
       }
@@ -114,8 +114,7 @@ final class MemberServers extends Servers {
     flags.add("--peer-port=" + peerPort);
     flags.add("--etcd-port=" + port);
     flags.add("--election-timeout-millis=" + electionMillis);
-    // Restarts must also begin at a snapshot that was taken while following.
-    flags.add("--snapshot-interval=4s");
+    flags.addAll(extraFlags);
     if (site.plan.processes()) {
       return spawn(host, Site.PROJECT.resolve("bin/raft-node"), flags);
     }

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.io.Closer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import sys.storage.harness.patience.FreePorts;
+import sys.storage.harness.patience.Patience;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.node.testing.RealEtcd;
@@ -17,10 +20,11 @@ final class Move {
   /** A key that is written once, while the members follow. */
   static final String MARKER = "written-while-following";
 
-  private static final String STOP_ETCD = "stop etcd now";
-
   private final Site site;
-  private final Path etcdutl = etcdutl();
+  private final Path etcdutl = Stores.etcdutl();
+  private final Stores stores;
+  private final Hazards hazards;
+  private final Gateway service;
   private final EtcdServers etcd;
   private final EtcdServers restored;
   private final MemberServers members;
@@ -30,14 +34,21 @@ final class Move {
 
   private Move(Site site, Closer closer) throws IOException {
     this.site = site;
-    boolean samePort = site.plan.samePort();
-    int port = samePort ? site.standardPort() : FreePorts.next();
-    etcd = closer.register(new EtcdServers(site, "etcd", RealEtcd.program(), port));
+    stores = closer.register(new Stores(site));
+    etcd = stores.etcd;
     // A data directory needs the etcd of the release that has restored it.
     Path next = etcdutl.resolveSibling("etcd");
-    restored = closer.register(new EtcdServers(site, "restored", next, FreePorts.next()));
-    members = closer.register(new MemberServers(site, samePort ? port : FreePorts.next()));
-    clients = closer.register(new Clients(site));
+    restored =
+        closer.register(
+            new EtcdServers(site, "restored", next, FreePorts.next(), Optional.empty()));
+    members = stores.members;
+    // Restarts must also begin at a snapshot that was taken while following.
+    members.extraFlags.add("--snapshot-interval=4s");
+    // The members' own limits must not cost etcd's clients their history.
+    members.extraFlags.addAll(List.of("--history-revisions=20", "--history-retention=1s"));
+    clients = stores.clients;
+    service = closer.register(new Gateway());
+    hazards = new Hazards(stores);
     faults = new Faults(site, etcd, members, clients);
     random = site.plan.random("steps");
   }
@@ -56,6 +67,15 @@ final class Move {
   private String thereAndBack() throws IOException, InterruptedException {
     try {
       follow();
+      if (site.plan.restoresEtcd()) {
+        hazards.replaceEtcd();
+      }
+      if (site.plan.secure()) {
+        hazards.changeAccounts();
+      }
+      if (site.plan.raisesOtherAlarm()) {
+        hazards.raiseOtherAlarm();
+      }
       if (site.plan.undo()) {
         switchAndUndo();
       }
@@ -70,11 +90,7 @@ final class Move {
   }
 
   private void follow() throws IOException, InterruptedException {
-    etcd.startAll();
-    clients.endpoints.leadTo(etcd);
-    clients.endpoints.awaitEach();
-    members.startAll();
-    members.command("voters", "--create").complete();
+    stores.start();
     clients.start();
     clients.awaitWrites(30);
     try (var command = members.command(etcd.clientFlags(), "etcd", "follow")) {
@@ -93,25 +109,18 @@ final class Move {
     // it.
     if (members.statuses().stream()
         .anyMatch(it -> it.standby().flatMap(StandbyStatus::accessVersion).isEmpty())) {
-      members.command(etcd.clientFlags(), "etcd", "follow").complete();
+      stores.follow();
     }
-    site.journal.waitFor(
-        "a leader that follows etcd",
-        () ->
-            members
-                .standby()
-                .copying()
-                .filter(it -> it.state().equals(StandbyStatus.Copying.FOLLOWING))
-                .isPresent());
+    stores.awaitState(StandbyStatus.Copying.FOLLOWING, "");
     members.command("etcd", "status").complete();
     members.command("etcd", "compare").complete();
   }
 
   private void switchAndUndo() throws IOException, InterruptedException {
-    try (var command = members.command("etcd", "switch")) {
+    try (var command = stores.beginSwitch()) {
       awaitPromoting();
       if (random.nextBoolean()) {
-        command.awaitOutput(STOP_ETCD);
+        command.awaitOutput(Stores.STOP_ETCD);
       }
       faults.pause();
     }
@@ -127,27 +136,59 @@ final class Move {
     if (random.nextBoolean()) {
       clients.changeUsers();
     }
-    if (random.nextInt(4) == 0) {
-      try (var _ = members.command("etcd", "switch")) {
-        awaitPromoting();
-      }
+    clients.stopCompacting();
+    service.leadTo(etcd);
+    // Go's client gives up a watch if it has to log in during an election of etcd, so it uses the
+    // member that stops last.
+    faults.spareLastHost();
+    try (var go =
+        new GoClients(
+            site,
+            List.of(site.hosts.getLast()),
+            service.port,
+            2,
+            Patience.stretched(Duration.ofMinutes(2)))) {
+      go.awaitReady();
+      clients.awaitWrites(25);
+      takeOver();
+      site.journal.note(go.verify());
     }
-    try (var command = members.command("etcd", "switch")) {
-      awaitPromoting();
-      faults.strike();
-      command.awaitOutput(STOP_ETCD);
-      faults.perhapsStrike();
-      stopEtcd();
-      if (!site.plan.samePort()) {
-        clients.endpoints.leadTo(members);
-      }
-      faults.duringTakeOver();
-      command.awaitSuccess();
+    if (site.plan.partitions() && !site.plan.samePort()) {
+      hazards.reviveEtcd();
     }
     clients.awaitWrites(25);
     clients.stopWriters();
     clients.verify();
     clients.verifyOldWatch();
+  }
+
+  private void takeOver() throws IOException, InterruptedException {
+    if (random.nextInt(4) == 0) {
+      try (var _ = stores.beginSwitch()) {
+        awaitPromoting();
+      }
+    }
+    try (var command = stores.beginSwitch()) {
+      awaitPromoting();
+      faults.strike();
+      command.awaitOutput(Stores.STOP_ETCD);
+      faults.perhapsStrike();
+      clients.endpoints.awaitEach();
+      if (site.plan.partitions()) {
+        hazards.partition();
+      }
+      stopEtcd();
+      service.leadTo(members);
+      if (!site.plan.samePort()) {
+        clients.endpoints.leadTo(members);
+      }
+      faults.duringTakeOver();
+      if (site.plan.partitions()) {
+        stores.awaitState(StandbyStatus.Copying.FOLLOWING, "confirm the shutdown");
+        stores.confirm("shutdown");
+      }
+      assertThat(command.awaitExit(0)).contains("lost nothing");
+    }
   }
 
   private void awaitPromoting() {
@@ -204,12 +245,5 @@ final class Move {
                 etcdutl,
                 site.plan.seed()),
         failure);
-  }
-
-  private static Path etcdutl() {
-    String beside = RealEtcd.program().resolveSibling("etcdutl").toString();
-    Path program = Path.of(System.getProperty("etcdutl.bin", beside));
-    assertThat(program).as("etcdutl; set ETCDUTL if it is not beside etcd").isExecutable();
-    return program;
   }
 }

@@ -19,6 +19,7 @@ import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminResult;
+import sys.storage.raft.client.admin.EtcdCheckResult;
 import sys.storage.raft.client.admin.EtcdMoveApi;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.PrimaryAccess;
@@ -45,6 +46,9 @@ class MoveStepsTest {
   private Optional<Long> delay = Optional.of(7L);
   private long revision;
   private long nanos;
+  private boolean acceptsRisk;
+  private EtcdCheckResult check = new EtcdCheckResult("checked", List.of(), Optional.empty());
+  private Optional<StandbyStatus.Confirmation> asked = Optional.empty();
 
   @Test
   void followEquipsEveryVoterAndARepetitionChangesNothing() throws Exception {
@@ -185,6 +189,38 @@ class MoveStepsTest {
         .anyMatch(it -> it.startsWith("warning: b has no access"));
   }
 
+  @Test
+  void onlyAnExplicitAcceptanceLetsARiskySwitchBegin() throws Exception {
+    check =
+        new EtcdCheckResult(
+            "checked",
+            List.of(new EtcdCheckResult.Finding(EtcdCheckResult.Finding.RISK, "a hole")),
+            Optional.of("risk-1"));
+    assertThatThrownBy(() -> completes(switching(false))).hasMessageContaining("--accept-risk");
+    assertThatThrownBy(() -> completes(switching(true))).hasMessageContaining("--accept-risk");
+    assertThat(role).isEqualTo(StandbyStatus.STANDBY);
+    assertThat(lines).contains("risk: a hole");
+
+    acceptsRisk = true;
+    assertThat(completes(switching(false))).isFalse();
+    assertThat(asked).contains(new StandbyStatus.Confirmation("risk-1", true));
+    assertThat(role).isEqualTo(StandbyStatus.PROMOTING);
+  }
+
+  @Test
+  void confirmFailsIfItsCodeIsOutdatedOrTheLeaderAsksAgain() throws Exception {
+    var question = Optional.of(new StandbyStatus.Confirmation("shutdown-2", false));
+    asked = question;
+    assertThatThrownBy(
+            () -> completes(new ConfirmSteps(members(), "shutdown-1", lines::add, () -> nanos)))
+        .hasMessageContaining("does not ask for shutdown-1");
+
+    var steps = new ConfirmSteps(members(), "shutdown-2", lines::add, () -> nanos);
+    assertThat(completes(steps)).isFalse();
+    asked = question;
+    assertThatThrownBy(() -> completes(steps)).hasMessageContaining("rejected");
+  }
+
   private void takeOver() {
     role = StandbyStatus.PRIMARY;
     promotion = Optional.of(new StandbyStatus.Promotion(revision, true, true));
@@ -195,7 +231,7 @@ class MoveStepsTest {
   }
 
   private Steps.Step switching(boolean forced) {
-    return new SwitchSteps(members(), forced, lines::add, () -> nanos);
+    return new SwitchSteps(members(), forced, acceptsRisk, lines::add, () -> nanos);
   }
 
   private Steps.Step undo() {
@@ -228,12 +264,15 @@ class MoveStepsTest {
                 switch (method.getName()) {
                   case "status" -> new Answer.Ok<>(status(name));
                   case "etcdAlarms" -> alarms;
+                  case "checkEtcd" -> new Answer.Ok<>(check);
                   default -> new Answer.Ok<>(change(name, arguments[0]));
                 });
   }
 
   private AdminResult.Standby change(String name, Object request) {
     switch (request) {
+      case AdminRequest.Confirm confirm ->
+          asked = Optional.of(new StandbyStatus.Confirmation(confirm.code(), true));
       case AdminRequest.Follow _ -> role = StandbyStatus.STANDBY;
       case AdminRequest.Promote _ -> role = StandbyStatus.PROMOTING;
       case AdminRequest.SetPrimaryAccess set ->
@@ -252,7 +291,11 @@ class MoveStepsTest {
   private StandbyStatus standby(String name) {
     var copying =
         new Copying(
-            state, "the leader's words", delay, 3, step.map(it -> new EtcdSwitch(it, false)));
+            state,
+            "the leader's words",
+            delay,
+            3,
+            step.map(it -> new EtcdSwitch(it, false, Optional.empty(), asked)));
     return new StandbyStatus(
         role,
         1,

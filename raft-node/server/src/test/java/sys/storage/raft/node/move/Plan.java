@@ -11,15 +11,40 @@ import java.util.SplittableRandom;
  * @param secure whether both stores use TLS and users
  * @param samePort whether the members wait for etcd's own addresses, so that clients keep theirs
  * @param undo whether a first switch is undone
+ * @param gateway whether the members reach etcd through a {@link Gateway}
  */
 record Plan(
-    long seed, boolean faults, boolean processes, boolean secure, boolean samePort, boolean undo) {
+    long seed,
+    boolean faults,
+    boolean processes,
+    boolean secure,
+    boolean samePort,
+    boolean undo,
+    boolean gateway) {
   static Plan of(long seed) {
-    return new Plan(seed, true, seed % 5 == 0, seed % 4 >= 2, seed % 2 == 0, seed % 3 == 0);
+    return new Plan(
+        seed, true, seed % 5 == 0, seed % 4 >= 2, seed % 2 == 0, seed % 3 == 0, seed % 3 != 0);
   }
 
   static Plan withoutFaults() {
-    return new Plan(0, false, false, false, false, false);
+    return new Plan(0, false, false, false, false, false, false);
+  }
+
+  /** A run in which a test sets up one fault by itself. */
+  static Plan scripted(boolean secure) {
+    return new Plan(0, false, false, secure, false, false, true);
+  }
+
+  boolean restoresEtcd() {
+    return seed % 3 == 1;
+  }
+
+  boolean partitions() {
+    return seed % 3 == 2;
+  }
+
+  boolean raisesOtherAlarm() {
+    return seed % 2 == 1;
   }
 
   /** Mixes the seed, because the first draws of {@link Random} barely differ for small seeds. */

@@ -49,15 +49,31 @@ final class RunningCommand implements AutoCloseable {
   }
 
   void awaitSuccess() {
+    var _ = awaitExit(0);
+  }
+
+  /** Returns the output of a command that must end with this code. */
+  String awaitExit(int expected) {
     journal.waitFor("the end of " + name, () -> !thread.isAlive());
-    assertThat(exitCode.get()).as("the exit code of %s, which said:%n%s", name, output).isZero();
+    assertThat(exitCode.get())
+        .as("the exit code of %s, which said:%n%s", name, output)
+        .isEqualTo(expected);
+    return output();
+  }
+
+  String output() {
+    return output.toString();
+  }
+
+  /** Waits for a text, and returns false if the command ends without it. */
+  boolean says(String text) {
+    journal.waitFor(
+        "'%s' from %s".formatted(text, name), () -> !thread.isAlive() || output().contains(text));
+    return output().contains(text);
   }
 
   void awaitOutput(String text) {
-    journal.waitFor(
-        "'%s' from %s".formatted(text, name),
-        () -> !thread.isAlive() || output.toString().contains(text));
-    assertThat(output.toString()).as(name).contains(text);
+    assertThat(says(text)).as("whether %s says '%s' in:%n%s", name, text, output).isTrue();
     journal.note(name + " says: " + text);
   }
 

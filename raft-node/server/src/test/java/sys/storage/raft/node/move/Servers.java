@@ -4,6 +4,8 @@ import com.google.common.io.Closer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,10 @@ abstract class Servers implements Closeable {
   /** The port of the etcd API. */
   final int port;
 
+  /** Flags that a test adds before it starts the servers. */
+  final List<String> extraFlags = new ArrayList<>();
+
+  private final Map<String, Process> processes = new HashMap<>();
   private final Map<String, Closeable> running = new HashMap<>();
 
   Servers(Site site, String name, int port) {
@@ -54,6 +60,13 @@ abstract class Servers implements Closeable {
     all.close();
   }
 
+  /** Returns the CPU time of the running processes. */
+  final Duration cpuTime() {
+    return processes.values().stream()
+        .flatMap(it -> it.info().totalCpuDuration().stream())
+        .reduce(Duration.ZERO, Duration::plus);
+  }
+
   final Path dataDirectory(String host) {
     return site.directory.resolve(name + "-" + host);
   }
@@ -63,6 +76,7 @@ abstract class Servers implements Closeable {
     String log = name + "-" + host;
     Process process =
         site.launch(log, Stream.concat(Stream.of(program.toString()), flags.stream()).toList());
+    processes.put(host, process);
     var exited = new AssertionError("a server has exited: see " + site.log(log));
     var report = process.onExit().thenRun(() -> site.journal.fail(exited));
     return () -> {

@@ -1,6 +1,7 @@
 package sys.storage.raft.node.testing;
 
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
@@ -16,9 +17,16 @@ public record RealEtcd(Process process, String address) implements AutoCloseable
 
   /** Where etcd 3.6 and 3.7 differ, this store follows 3.7: the server's README lists the cases. */
   public static boolean isRelease36() throws IOException {
+    return !isBefore("3.6.0") && isBefore("3.7.0");
+  }
+
+  /** Whether the program is older than a release such as 3.5.36. */
+  public static boolean isBefore(String release) throws IOException {
     Process version = new ProcessBuilder(program().toString(), "--version").start();
     try (var lines = version.inputReader()) {
-      return lines.lines().anyMatch(line -> line.startsWith("etcd Version: 3.6."));
+      String own = lines.lines().findFirst().orElseThrow().replace("etcd Version: ", "");
+      return ModuleDescriptor.Version.parse(own).compareTo(ModuleDescriptor.Version.parse(release))
+          < 0;
     }
   }
 

@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import sys.storage.harness.fixtures.TcpProxy;
 import sys.storage.harness.lab.cluster.StepFailed;
-import sys.storage.harness.lab.fault.DelayingProxy;
 import sys.storage.raft.client.admin.StandbyStatus;
 
 /**
@@ -21,7 +21,7 @@ import sys.storage.raft.client.admin.StandbyStatus;
  *
  * @param link passes each connection to a ready member, as a Service does
  */
-record Region(Site site, DelayingProxy link, Duration roundTrip) implements AutoCloseable {
+record Region(Site site, TcpProxy link, Duration roundTrip) implements AutoCloseable {
 
   /** Waits for the voters, because the link listens only on the address that routes to them. */
   static Region of(Site site, Duration roundTrip) throws IOException {
@@ -34,8 +34,7 @@ record Region(Site site, DelayingProxy link, Duration roundTrip) implements Auto
       // This only looks up the route, and sends nothing.
       route.connect(socketAddress(member));
       InetAddress local = route.getLocalAddress();
-      return new Region(
-          site, new DelayingProxy(local, roundTrip, () -> readyMember(site)), roundTrip);
+      return new Region(site, new TcpProxy(local, roundTrip, () -> readyMember(site)), roundTrip);
     }
   }
 

@@ -15,6 +15,7 @@ import sys.storage.raft.etcd.api.AlarmType;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.node.standby.etcd.EtcdClient;
+import sys.storage.raft.node.standby.etcd.EtcdRelease;
 
 /** One member's calls to the {@link ModelEtcd}. They may fail, and take effect late or twice. */
 class EtcdCalls implements EtcdClient {
@@ -26,6 +27,9 @@ class EtcdCalls implements EtcdClient {
   private final ModelEtcd etcd;
   private final EtcdCopy cluster;
   private boolean ranAtLastProbe = true;
+
+  /** Whether the calls go to the advertised URL instead of the endpoint. */
+  private boolean direct;
 
   EtcdCalls(World world, ModelEtcd etcd, EtcdCopy cluster) {
     this.world = world;
@@ -43,7 +47,10 @@ class EtcdCalls implements EtcdClient {
    * proposal does.
    */
   private <T> T ask(Answer<T> answer) throws IOException {
-    if (!etcd.running || etcd.endpointMoved || (world.fails() && world.draws().chance(0.2))) {
+    if (!etcd.running
+        || etcd.cutOff
+        || (etcd.endpointMoved && !direct)
+        || (world.fails() && world.draws().chance(0.2))) {
       throw new IOException("etcd does not answer");
     }
     T result = answer.get();
@@ -70,8 +77,39 @@ class EtcdCalls implements EtcdClient {
   }
 
   @Override
-  public List<String> memberUrls() throws IOException {
-    return ask(() -> List.of(MEMBER));
+  public EtcdClient at(String url) {
+    if (url.equals(ENDPOINT)) {
+      return this;
+    }
+    var member = new EtcdCalls(world, etcd, cluster);
+    member.direct = true;
+    return member;
+  }
+
+  @Override
+  public void hangUp() {}
+
+  @Override
+  public List<Member> members() throws IOException {
+    return ask(() -> List.of(new Member(1, List.of(MEMBER))));
+  }
+
+  @Override
+  public MemberStatus status() throws IOException {
+    return ask(
+        () ->
+            new MemberStatus(
+                1, etcd.release, EtcdRelease.UNKNOWN, OptionalLong.of(etcd.roomBytes), false));
+  }
+
+  @Override
+  public LogPosition logPosition() throws IOException {
+    return ask(() -> new LogPosition(1, etcd.index, etcd.index));
+  }
+
+  @Override
+  public boolean refusesWrites() throws IOException {
+    return ask(etcd::refusesWrites);
   }
 
   @Override
@@ -116,9 +154,9 @@ class EtcdCalls implements EtcdClient {
   /** The model's keys fit into one page, so each request is for all of them. */
   @Override
   public RangeResponse range(RangeRequest request) throws IOException {
-    requireHistory(request.getRevision());
-    return ask(
-        () -> RangeResponse.newBuilder().addAllKvs(etcd.keysAt(request.getRevision())).build());
+    long revision = request.getRevision() == 0 ? etcd.revision() : request.getRevision();
+    requireHistory(revision);
+    return ask(() -> RangeResponse.newBuilder().addAllKvs(etcd.keysAt(revision)).build());
   }
 
   @Override
@@ -138,7 +176,7 @@ class EtcdCalls implements EtcdClient {
 
   @Override
   public AuthState authState() throws IOException {
-    return ask(() -> new AuthState(false, OptionalLong.of(etcd.authRevision)));
+    return ask(() -> new AuthState(true, OptionalLong.of(etcd.authRevision)));
   }
 
   @Override
@@ -164,11 +202,21 @@ class EtcdCalls implements EtcdClient {
 
   @Override
   public void raiseAlarm(long memberId) throws IOException {
+    boolean opensHole =
+        etcd.release.alarmOpensAccounts()
+            || (etcd.release.obeysOnlyLatestAlarm() && etcd.roomBytes == 0);
+    world.require(
+        !opensHole || cluster.riskAccepted,
+        "AlarmsOpenNoHole",
+        () ->
+            "a member raises an alarm in etcd "
+                + etcd.release
+                + ", and nobody has accepted the risk");
     if (etcd.acceptsWrites()) {
       // At the last moment, a client grants a lease, or grants its ID again with another TTL.
       etcd.leases.put(LEASE_WITHOUT_KEYS, world.draws().between(5, 100));
     }
-    change(() -> etcd.alarms.add(memberId));
+    change(() -> etcd.raise(memberId));
   }
 
   @Override
@@ -197,6 +245,9 @@ class EtcdCalls implements EtcdClient {
   private Probe.Outcome outcomeAt(String url) {
     if (url.equals(ENDPOINT) && etcd.endpointMoved) {
       return Probe.Outcome.REPLACED;
+    }
+    if (etcd.cutOff) {
+      return Probe.Outcome.TIMED_OUT;
     }
     if (etcd.running) {
       return Probe.Outcome.ANSWERED;

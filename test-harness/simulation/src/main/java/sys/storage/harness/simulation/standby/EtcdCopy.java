@@ -26,11 +26,21 @@ final class EtcdCopy implements AutoCloseable {
   final UUID id;
   final List<Entry> log = new ArrayList<>();
   boolean forced;
+  boolean riskAccepted;
+
+  /** Whether etcd has been restored, so that the copy no longer matches it. */
+  boolean etcdRestored;
+
+  /**
+   * The first revision of the accounts that was written under an alarm, and that no person has
+   * checked.
+   */
+  long uncheckedAccounts = Long.MAX_VALUE;
 
   private final World world;
   private final ModelEtcd etcd;
   private final Machine reference;
-  private final boolean getsDamaged;
+  final boolean getsDamaged;
   private final List<StandbyCommand> batches = new ArrayList<>();
 
   EtcdCopy(World world, ModelEtcd etcd) {
@@ -81,9 +91,13 @@ final class EtcdCopy implements AutoCloseable {
     }
     boolean wasPrimary = isPrimary();
     append(Entry.Kind.COMMAND, StandbyCodec.encode(command));
+    world.require(
+        reference.state().rights().accounts().revision() < uncheckedAccounts,
+        "ChangedAccountsNeedAPerson",
+        () -> "the cluster has loaded accounts that changed under its alarm");
     if (!wasPrimary && isPrimary()) {
       checkTakeOver();
-    } else if (!isPrimary() && !getsDamaged) {
+    } else if (!isPrimary() && !getsDamaged && !etcdRestored) {
       world.require(
           keys().equals(etcd.keysAt(revision())),
           "CopiesMatchEtcd",
@@ -115,9 +129,9 @@ final class EtcdCopy implements AutoCloseable {
 
   void checkThatEtcdIsStopped() {
     world.require(
-        !(lineage().isSealed() || claimsNoLoss()) || !etcd.alarms.isEmpty(),
+        !(lineage().isSealed() || claimsNoLoss()) || etcd.refusesWrites(),
         "OneStoreAcceptsWrites",
-        () -> "etcd has no alarm, although the cluster relies on one: " + lineage());
+        () -> "etcd obeys no alarm, although the cluster relies on one: " + lineage());
   }
 
   boolean isUpToDate() {
@@ -131,7 +145,7 @@ final class EtcdCopy implements AutoCloseable {
     return EtcdRevisions.toEtcd(reference.state().revision());
   }
 
-  private List<KeyValue> keys() {
+  List<KeyValue> keys() {
     try (PinnedRevision newest =
         EtcdRangeReader.found(reference.state().pin(OptionalLong.empty()))) {
       return newest.read(KeyRange.ALL, Optional.empty()).items().stream()

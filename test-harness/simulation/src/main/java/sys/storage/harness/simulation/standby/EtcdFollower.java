@@ -3,6 +3,7 @@ package sys.storage.harness.simulation.standby;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.UUID;
+import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.node.standby.LocalClusterAccess;
 import sys.storage.raft.node.standby.PrimaryClient;
@@ -19,6 +20,7 @@ final class EtcdFollower implements LocalClusterAccess, AutoCloseable {
   private final Machine machine;
   private EtcdReplicator replicator;
   private boolean busy;
+  private boolean shutdownConfirmed;
 
   EtcdFollower(World world, ModelEtcd etcd, EtcdCopy cluster) {
     this.world = world;
@@ -77,6 +79,16 @@ final class EtcdFollower implements LocalClusterAccess, AutoCloseable {
     return replicator.status();
   }
 
+  /** The code that the leader wants a person to confirm. */
+  Optional<String> question() {
+    return status().etcd().orElseThrow().confirmation().map(StandbyStatus.Confirmation::code);
+  }
+
+  void confirm(String code) {
+    shutdownConfirmed |= code.startsWith("shutdown");
+    replicator.confirm(code);
+  }
+
   boolean isAt(String step) {
     return status().etcd().orElseThrow().step().equals(step);
   }
@@ -85,9 +97,9 @@ final class EtcdFollower implements LocalClusterAccess, AutoCloseable {
   public void execute(StandbyCommand command) throws IOException {
     if (command instanceof StandbyCommand.TakeOverEtcd) {
       world.require(
-          cluster.forced || !calls.ranAtLastProbe(),
+          cluster.forced || shutdownConfirmed || !calls.ranAtLastProbe(),
           "EtcdIsShutDownFirst",
-          () -> "a member takes over from an etcd that answers");
+          () -> "a member takes over from an etcd that runs");
     }
     world.meanwhile();
     world.deliver(world.fate(), () -> cluster.execute(command));

@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
+import sys.storage.raft.etcd.api.KeyValue;
+import sys.storage.raft.node.standby.etcd.EtcdRelease;
+import sys.storage.raft.node.state.lineage.EtcdFindings;
 
 /**
  * A cluster follows an etcd, and a user starts, undoes and forces switches, while calls and
@@ -17,7 +20,12 @@ import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
  *       unless it was forced and reports a loss (rule 41).
  *   <li>OneStoreAcceptsWrites: etcd keeps its alarm from the seal on, unless the attempt ends (rule
  *       42).
- *   <li>EtcdIsShutDownFirst: only a forced switch takes over from an etcd that answers (rule 43).
+ *   <li>EtcdIsShutDownFirst: only a forced switch takes over from an etcd that runs (rule 43).
+ *   <li>AlarmsOpenNoHole: an alarm that weakens etcd needs an accepted risk (rule 44).
+ *   <li>ChangedAccountsNeedAPerson: accounts that change under an alarm reach the copy only after a
+ *       confirmation (rule 44).
+ *   <li>CopiesKeepTheirHistory: a restored etcd changes no key of the copy (rule 45).
+ *   <li>HoldsHaveACause: the leader does not take a healthy etcd for a restored one.
  *   <li>ForeignAlarmsStay: the cluster disarms only its own alarms.
  *   <li>ForeignAlarmsStopSwitches: no copy is sealed while etcd has another CORRUPT alarm.
  *   <li>UndoRestoresWrites: without faults, etcd accepts writes after an undo.
@@ -49,6 +57,8 @@ public final class EtcdMoveRun {
     this.world = new World(seed, this::event);
     this.draws = world.draws();
     this.etcd = new ModelEtcd(draws);
+    etcd.release = EtcdRelease.parse(draws.pick(List.of("3.5.35", "3.5.36", "3.6.0", "3.7.0")));
+    etcd.roomBytes = draws.chance(0.3) ? 0 : Long.MAX_VALUE;
     this.cluster = new EtcdCopy(world, etcd);
     members.add(new EtcdFollower(world, etcd, cluster));
     members.add(new EtcdFollower(world, etcd, cluster));
@@ -78,9 +88,50 @@ public final class EtcdMoveRun {
   private void step() {
     switch (draws.below(100)) {
       case 0, 1 -> draws.pick(members).restart();
-      case 2 -> interfere(() -> etcd.authRevision++);
-      case 3 -> interfere(etcd.alarms::clear);
+      case 2, 3 -> interfere();
+      case 4, 5, 6 -> answerQuestion();
       default -> event();
+    }
+  }
+
+  /** Confirms what the leader asks, except for a shutdown, since etcd may start again. */
+  private void answerQuestion() {
+    EtcdFollower leader = members.getFirst();
+    String code = leader.question().orElse("shutdown");
+    String message = leader.status().message();
+    switch (code.replaceFirst("-.*", "")) {
+      case "risk" -> cluster.riskAccepted = true;
+      case "accounts" -> cluster.uncheckedAccounts = Long.MAX_VALUE;
+      case "history" ->
+          world.require(
+              cluster.getsDamaged
+                  || cluster.etcdRestored
+                  || message.contains("none of the copy's keys"),
+              "HoldsHaveACause",
+              () -> message);
+      default -> {
+        return;
+      }
+    }
+    leader.confirm(code);
+  }
+
+  private void changeEtcd() {
+    switch (draws.below(3)) {
+      case 0 -> {
+        etcd.authRevision++;
+        if (!etcd.alarms.isEmpty()) {
+          cluster.uncheckedAccounts = Math.min(cluster.uncheckedAccounts, etcd.authRevision);
+        }
+      }
+      case 1 -> {
+        etcd.alarms.clear();
+        if (!cluster.lineage().etcdFindings().accountsGuarded()) {
+          cluster.uncheckedAccounts =
+              Long.MAX_VALUE; // A delayed alarm has gone before any leader saw it.
+        }
+      }
+      default -> etcd.alarmsDisplaced = etcd.release.obeysOnlyLatestAlarm();
     }
   }
 
@@ -88,10 +139,10 @@ public final class EtcdMoveRun {
    * Changes etcd, and gives the leader time to notice. No leader could notice a change in the last
    * moment before etcd's shutdown.
    */
-  private void interfere(Runnable change) {
+  private void interfere() {
     world.endFaults();
-    if (etcd.running && !etcd.endpointMoved && !cluster.isPrimary()) {
-      change.run();
+    if (etcd.running && !etcd.cutOff && !etcd.endpointMoved && !cluster.isPrimary()) {
+      changeEtcd();
       etcd.write();
       members.forEach(member -> work(member, STEPS_TO_NOTICE));
       cluster.checkThatEtcdIsStopped();
@@ -129,12 +180,14 @@ public final class EtcdMoveRun {
       case 11 -> world.pass(draws.between(1, 12_000));
       case 12 -> cluster.forced |= draws.chance(0.1);
       case 13 -> etcd.putLongKey();
+      case 14 -> etcd.cutOff = true;
       default -> reconnect();
     }
   }
 
   private void reconnect() {
     etcd.running = true;
+    etcd.cutOff = false;
     etcd.endpointMoved = false;
   }
 
@@ -146,7 +199,8 @@ public final class EtcdMoveRun {
       cluster.follow();
       await("UndoRestoresWrites", () -> etcd.acceptsWrites() && leader.isAt(EtcdSwitch.NONE));
       await("MovesConverge", cluster::isUpToDate);
-      etcd.alarms.add(FOREIGN_ALARM);
+      restoreEtcd();
+      etcd.raise(FOREIGN_ALARM);
       cluster.promote();
       work(leader, STEPS_TO_SEAL);
       world.require(
@@ -158,17 +212,55 @@ public final class EtcdMoveRun {
     cluster.promote();
     await("MovesConverge", () -> leader.isAt(EtcdSwitch.AWAITING_SHUTDOWN));
     if (draws.chance(0.3)) {
-      interfere(draws.chance(0.5) ? etcd.alarms::clear : () -> etcd.authRevision++);
+      interfere();
       world.endFaults();
       await("MovesConverge", () -> leader.isAt(EtcdSwitch.AWAITING_SHUTDOWN));
     }
+    etcd.cutOff = draws.chance(0.5);
+    work(leader, STEPS_TO_SEAL);
     etcd.running = false;
+    if (etcd.cutOff || !cluster.lineage().etcdFindings().addresses().complete()) {
+      leader.confirm(leader.question().orElseThrow());
+    }
     await("MovesConverge", cluster::isPrimary);
+  }
+
+  /** Restores etcd, and lets it pass the copy's revision, with or without the leader watching. */
+  private void restoreEtcd() {
+    EtcdFollower leader = members.getFirst();
+    etcd.putHeartbeat();
+    await(
+        "MovesConverge",
+        () ->
+            cluster.isUpToDate()
+                && cluster.lineage().etcdFindings().history()
+                    instanceof EtcdFindings.SameHistory mark
+                && mark.term() > 0);
+    List<KeyValue> kept = cluster.keys();
+    long reached = etcd.revision();
+    cluster.etcdRestored = true;
+    etcd.restore(draws.between(1, reached - 1));
+    work(leader, draws.below(2));
+    while (etcd.revision() <= reached) {
+      etcd.putHeartbeat();
+    }
+    // Each of these hides one kind of evidence: the old keys, or the new log.
+    if (draws.chance(0.5)) {
+      etcd.compacted = etcd.revision();
+    } else {
+      etcd.index += etcd.revision();
+    }
+    leader.restart();
+    work(leader, STEPS_TO_SEAL);
+    world.require(
+        cluster.keys().equals(kept), "CopiesKeepTheirHistory", () -> leader.status().toString());
+    await("MovesConverge", cluster::isUpToDate);
   }
 
   private void await(String invariant, BooleanSupplier reached) {
     for (int left = SETTLING_STEPS; left > 0; left--) {
       etcd.write();
+      answerQuestion();
       work(members.getFirst(), 1);
       if (reached.getAsBoolean()) {
         return;

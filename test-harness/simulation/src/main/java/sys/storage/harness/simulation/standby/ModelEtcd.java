@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.raft.etcd.api.Event;
 import sys.storage.raft.etcd.api.KeyValue;
+import sys.storage.raft.node.standby.etcd.EtcdRelease;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.User;
 import sys.storage.raft.node.state.command.Key;
@@ -38,6 +39,16 @@ final class ModelEtcd {
   final SortedMap<Long, Long> leases = new TreeMap<>();
   final NavigableSet<Long> alarms = new TreeSet<>();
   long authRevision = 2;
+  long index = 1;
+  EtcdRelease release = new EtcdRelease(3, 6, 0);
+  long roomBytes = Long.MAX_VALUE;
+
+  /** Whether etcd runs out of the members' reach. */
+  boolean cutOff;
+
+  /** Whether a NOSPACE alarm has come and gone, which before 3.6 ends the effect of the others. */
+  boolean alarmsDisplaced;
+
   long compacted;
   boolean running = true;
 
@@ -68,7 +79,29 @@ final class ModelEtcd {
   }
 
   boolean acceptsWrites() {
-    return running && alarms.isEmpty();
+    return running && !refusesWrites();
+  }
+
+  boolean refusesWrites() {
+    return !alarms.isEmpty() && !alarmsDisplaced;
+  }
+
+  void raise(long alarm) {
+    alarmsDisplaced &= !alarms.isEmpty();
+    alarms.add(alarm);
+  }
+
+  /** Goes back to an earlier revision, with a new log. */
+  void restore(long revision) {
+    keys.subList((int) revision, keys.size()).clear();
+    events.subList((int) revision, events.size()).clear();
+    compacted = Math.min(compacted, revision);
+    index = 0;
+  }
+
+  /** Writes one key, and leaves the others alone. */
+  void putHeartbeat() {
+    commit(List.of(put("heartbeat", 0)));
   }
 
   /** Executes a random request of a client, unless writes are stopped. */
@@ -133,6 +166,7 @@ final class ModelEtcd {
       }
     }
     keys.add(next);
+    index++;
     events.add(changes);
   }
 
@@ -140,7 +174,7 @@ final class ModelEtcd {
   Accounts accounts() {
     var user = new User(Optional.of("hash " + authRevision), new TreeSet<>(), authRevision);
     return new Accounts(
-        false, authRevision, ByteString.EMPTY, new TreeMap<>(Map.of("app", user)), new TreeMap<>());
+        true, authRevision, ByteString.EMPTY, new TreeMap<>(Map.of("app", user)), new TreeMap<>());
   }
 
   /** Returns what the conversion of a snapshot file would give. */

@@ -3,7 +3,6 @@ package sys.storage.harness.simulation.standby;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
@@ -14,6 +13,7 @@ import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
 import sys.storage.raft.node.standby.Fencing;
 import sys.storage.raft.node.standby.PrimaryClient;
 import sys.storage.raft.node.standby.etcd.EtcdClient;
+import sys.storage.raft.node.standby.etcd.EtcdRelease;
 
 /** What the leader does about an etcd that cannot simply be copied or replaced. */
 class EtcdObstaclesTest {
@@ -77,7 +77,7 @@ class EtcdObstaclesTest {
         new EtcdCalls(world, etcd, cluster) {
           @Override
           public AuthState authState() {
-            return new AuthState(false, OptionalLong.empty());
+            return new AuthState(true, OptionalLong.empty());
           }
         });
     assertRefused("password");
@@ -88,7 +88,10 @@ class EtcdObstaclesTest {
     var failing =
         new EtcdCalls(world, etcd, cluster) {
           @Override
-          public List<String> memberUrls() throws IOException {
+          public List<Member> members() throws IOException {
+            if (etcd.acceptsWrites()) {
+              return super.members();
+            }
             throw new IOException("no answer");
           }
         };
@@ -96,7 +99,8 @@ class EtcdObstaclesTest {
     work(5, failing);
     assertThat(etcd.acceptsWrites()).isFalse();
     world.pass(30_000);
-    work(1, failing);
+    leader.work(failing);
+    leader.work(failing);
     assertThat(etcd.acceptsWrites()).isTrue();
   }
 
@@ -115,23 +119,64 @@ class EtcdObstaclesTest {
   }
 
   @Test
-  void timeoutsGetMorePatienceThanRefusals() {
+  void silenceNeedsAConfirmationOfTheSameAttempt() {
     seal();
-    work(
-        5,
-        new EtcdCalls(world, etcd, cluster) {
-          @Override
-          public List<Probe> probe(List<String> urls, Duration timeout) {
-            return urls.stream()
-                .map(url -> new Probe(url, Probe.Outcome.TIMED_OUT, OptionalLong.empty(), ""))
-                .toList();
-          }
-        });
-    work(1);
+    String earlier = leader.question().orElseThrow();
+    cluster.follow();
+    seal();
+    etcd.cutOff = true;
+    leader.confirm(earlier);
+    work(600);
     assertThat(cluster.isPrimary()).isFalse();
-    etcd.running = false;
+    String code = leader.question().orElseThrow();
+    assertThat(leader.status().message()).contains("nothing proves", "--code=" + code);
+
+    leader.confirm(code);
     work(1);
     assertThat(cluster.isPrimary()).isTrue();
+  }
+
+  @Test
+  void aConfirmationThatEtcdDisprovesDoesNotCoverALaterPartition() {
+    seal();
+    leader.confirm(leader.question().orElseThrow());
+    work(1);
+    etcd.cutOff = true;
+    work(60);
+    assertThat(cluster.isPrimary()).isFalse();
+  }
+
+  @Test
+  void aChangeIsNoticedAfterTheEndpointHasMoved() {
+    seal();
+    etcd.endpointMoved = true;
+    etcd.authRevision++;
+    work(1);
+    assertThat(cluster.lineage().isSealed()).isFalse();
+  }
+
+  @Test
+  void forceAcceptsNoRisk() {
+    etcd.release = EtcdRelease.parse("3.5.35");
+    cluster.forced = true;
+    cluster.promote();
+    work(60);
+    assertRefused("3.5.36");
+    assertThat(cluster.isPrimary()).isFalse();
+  }
+
+  @Test
+  void anUndoWithdrawsAnAcceptedRisk() {
+    etcd.release = EtcdRelease.parse("3.4.23");
+    work(31);
+    cluster.riskAccepted = true;
+    leader.confirm(leader.question().orElseThrow());
+    seal();
+    cluster.follow();
+    cluster.promote();
+    work(5);
+    assertRefused("snapshot file");
+    assertThat(etcd.acceptsWrites()).isTrue();
   }
 
   @Test

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import sys.storage.raft.etcd.api.Permission;
@@ -19,6 +20,18 @@ import sys.storage.raft.node.state.read.ReadableState;
  */
 final class AccountComparison {
   private AccountComparison() {}
+
+  /** Whether the copy has etcd's accounts. One call is usually enough to tell. */
+  static boolean areSame(ReadableState state, EtcdClient etcd)
+      throws IOException, InterruptedException {
+    EtcdClient.AuthState theirs = etcd.authState();
+    Accounts ours = state.rights().accounts();
+    // Without users there is no password to miss, and etcd may not have stored its revision yet.
+    return theirs.revision().equals(OptionalLong.of(ours.revision()))
+        ? theirs.enabled() == ours.enabled()
+        : (theirs.revision().isEmpty() || ours.users().isEmpty())
+            && differences(state, etcd).isEmpty();
+  }
 
   /** Returns the first differences between an etcd and its copy; none if they are equal. */
   static List<String> differences(ReadableState state, EtcdClient etcd)

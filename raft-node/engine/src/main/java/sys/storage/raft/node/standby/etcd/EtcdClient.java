@@ -26,6 +26,9 @@ import sys.storage.raft.node.standby.PrimaryClient;
  * another cluster than that of the latest {@link #head()}.
  */
 public interface EtcdClient {
+  /** How long the leader waits for the answer to a {@link #probe}. */
+  Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
+
   /** Thrown when etcd no longer has the revision that a read or a watch needs. */
   final class Compacted extends IOException {
     @Serial private static final long serialVersionUID = 1;
@@ -50,8 +53,27 @@ public interface EtcdClient {
   /** Reads the cluster's ID and its current revision. */
   Head head() throws IOException, InterruptedException;
 
-  /** The client URLs that etcd's members advertise. */
-  List<String> memberUrls() throws IOException, InterruptedException;
+  /** Returns a client that calls only this URL. It is valid until {@link #hangUp}. */
+  EtcdClient at(String url);
+
+  /** Closes the connections that {@link #at} and {@link #probe} have left open. */
+  void hangUp();
+
+  /** Lists etcd's members, including learners. */
+  List<Member> members() throws IOException, InterruptedException;
+
+  /**
+   * Asks a member about itself. Unlike other calls, it does not wait for that member to catch up.
+   */
+  MemberStatus status() throws IOException, InterruptedException;
+
+  /** Reads how far etcd's Raft log has come. */
+  LogPosition logPosition() throws IOException, InterruptedException;
+
+  /**
+   * Sends a write that can have no effect, and returns whether the alarm CORRUPT has stopped it.
+   */
+  boolean refusesWrites() throws IOException, InterruptedException;
 
   /** Starts receiving a snapshot. The transfer has no time limit as long as bytes arrive. */
   Snapshot snapshot() throws IOException, InterruptedException;
@@ -90,7 +112,7 @@ public interface EtcdClient {
 
   /**
    * Finds out who answers at each URL, in parallel and over new connections. An etcd member answers
-   * even if it has no leader.
+   * even if it has no leader. The last connection that etcd has answered at a URL stays open.
    *
    * @return one result for each URL, in the same order
    */
@@ -98,6 +120,22 @@ public interface EtcdClient {
 
   /** Which cluster answers, and its latest revision. */
   record Head(long clusterId, long revision) {}
+
+  /** A member of etcd. One that has never started has no URLs. */
+  record Member(long id, List<String> clientUrls) {}
+
+  /**
+   * What a member says about itself.
+   *
+   * @param storage the release that all members have reached; unknown before 3.6
+   * @param roomBytes the room below its quota; absent if it does not show the quota
+   * @param proxied whether the answer came through etcd's gRPC proxy
+   */
+  record MemberStatus(
+      long id, EtcdRelease release, EtcdRelease storage, OptionalLong roomBytes, boolean proxied) {}
+
+  /** A member's term, and the last entries that it has applied and knows to be committed. */
+  record LogPosition(long term, long appliedIndex, long commitIndex) {}
 
   /**
    * The contents of a file as {@code etcdctl snapshot save} writes it.
@@ -152,10 +190,20 @@ public interface EtcdClient {
    * @param detail the outcome in words, for a status message
    */
   record Probe(String url, Outcome outcome, OptionalLong clusterId, String detail) {
+    /**
+     * Whether the answer may come from this etcd. An advertised URL such as localhost may lead to
+     * an unrelated one.
+     */
+    boolean mayBe(long cluster) {
+      return outcome == Outcome.ANSWERED && clusterId.orElse(cluster) == cluster;
+    }
+
     /** The kinds of results. */
     public enum Outcome {
       /** A server answered, if only with an error. Without a cluster ID, it may be any etcd. */
       ANSWERED,
+      /** The host refuses new connections, but etcd has not closed the one of an earlier probe. */
+      STILL_CONNECTED,
       /** A member of a RaftCluster answered, so the address no longer leads to etcd. */
       REPLACED,
       /** The host refused the connection, so nothing listens there. */

@@ -11,7 +11,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.standby.LocalClusterAccess;
 import sys.storage.raft.node.standby.ReplicationLag;
-import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.lineage.EpochHistory;
 import sys.storage.raft.node.state.lineage.EtcdSource;
@@ -43,6 +42,7 @@ final class EtcdCopier implements AutoCloseable {
   private final LocalClusterAccess cluster;
   private final ReadableState state;
   private final EtcdLoader loader;
+  private final HistoryGuard history;
   private final ReplicationLag lag;
   private final EtcdLeaseMirror leases;
   private final CopyMemory memory;
@@ -52,7 +52,9 @@ final class EtcdCopier implements AutoCloseable {
   /** The last revision that the watch has delivered, or the one before its start. */
   private long watched;
 
-  EtcdCopier(LocalClusterAccess cluster, EtcdLoader loader, ReplicationLag lag) {
+  EtcdCopier(
+      LocalClusterAccess cluster, EtcdLoader loader, HistoryGuard history, ReplicationLag lag) {
+    this.history = history;
     this.cluster = cluster;
     this.state = cluster.state();
     this.loader = loader;
@@ -67,10 +69,7 @@ final class EtcdCopier implements AutoCloseable {
   }
 
   EtcdSource source() throws IOException {
-    return state
-        .lineage()
-        .etcd()
-        .orElseThrow(() -> new IOException("the cluster has no copy of etcd"));
+    return new FindingsLog(cluster).source();
   }
 
   /**
@@ -79,15 +78,19 @@ final class EtcdCopier implements AutoCloseable {
    * @throws CopyRefused if this cluster must not copy the etcd that answers
    */
   EtcdClient.Head head(EtcdClient etcd) throws IOException, InterruptedException {
+    Optional<EtcdSource> seen = state.lineage().etcd();
     long ours = state.revision();
     long askedMillis = TimeUnit.NANOSECONDS.toMillis(cluster.wallNanos());
     EtcdClient.Head head = etcd.head();
     long theirs = EtcdRevisions.fromEtcd(head.revision());
     Optional<String> refusal = state.lineage().refusalOfEtcd(head.clusterId(), ours, theirs);
     if (refusal.isPresent()) {
-      if (isSource(head)) {
+      if (seen.isPresent() && isSource(head) && !state.lineage().ownsEpoch()) {
         // A restored etcd will reach our revision again, but with other writes.
-        loader.request("etcd's revision has gone back");
+        throw history.hold(
+            seen.get(),
+            "its revision went back from %d to %d"
+                .formatted(EtcdRevisions.toEtcd(ours), head.revision()));
       }
       throw new CopyRefused(refusal.get());
     }
@@ -126,12 +129,14 @@ final class EtcdCopier implements AutoCloseable {
 
   private void copyBatch(EtcdClient etcd) throws IOException, InterruptedException {
     requireRoom();
-    long version = source().version();
     if (watch.isEmpty() || watched != revision()) {
       close();
       watched = revision();
       watch = Optional.of(etcd.watch(watched + 1));
+      // A watch ends with the process that serves it, so this check holds for all its events.
+      history.checkSample(etcd);
     }
+    long version = source().version();
     List<EtcdClient.Revision> revisions = fitting(watch.orElseThrow().next(WAIT_FOR_REVISIONS));
     var batch = new EtcdBatch();
     leases.addNamed(etcd, revisions, batch);
@@ -149,7 +154,7 @@ final class EtcdCopier implements AutoCloseable {
     propose(batch, version, EtcdRevisions.fromEtcd(watched));
     Lineage lineage = state.lineage();
     if (lineage.hasEtcdCopy() && !lineage.canExtendEtcdCopy()) {
-      log.warn("the copy of etcd is loaded again, because one of etcd's events contradicts it");
+      log.warn("the copy of etcd is in doubt, because one of etcd's events contradicts it");
     }
     noteCopied();
   }
@@ -213,14 +218,7 @@ final class EtcdCopier implements AutoCloseable {
 
   /** Returns whether the copy has etcd's users and roles, and requests a snapshot if not. */
   boolean checkUsers(EtcdClient etcd) throws IOException, InterruptedException {
-    EtcdClient.AuthState theirs = etcd.authState();
-    Accounts ours = state.rights().accounts();
-    // Without users there is no password to miss, and etcd may not have stored its revision yet.
-    boolean same =
-        theirs.revision().equals(OptionalLong.of(ours.revision()))
-            ? theirs.enabled() == ours.enabled()
-            : (theirs.revision().isEmpty() || ours.users().isEmpty())
-                && AccountComparison.differences(state, etcd).isEmpty();
+    boolean same = AccountComparison.areSame(state, etcd);
     if (!same) {
       loader.request("etcd's users or roles have changed");
     }

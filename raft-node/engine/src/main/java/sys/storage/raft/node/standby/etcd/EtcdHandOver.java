@@ -2,10 +2,16 @@ package sys.storage.raft.node.standby.etcd;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raft.etcd.api.AlarmMember;
+import sys.storage.raft.etcd.api.AlarmType;
+import sys.storage.raft.node.remedy.Remedy;
 import sys.storage.raft.node.standby.LocalClusterAccess;
 import sys.storage.raft.node.standby.PrimaryClient;
 import sys.storage.raft.node.state.lineage.EtcdSource;
@@ -32,7 +38,10 @@ final class EtcdHandOver {
   private final LocalClusterAccess cluster;
   private final EtcdCopier copier;
   private final EtcdLoader loader;
+  private final HistoryGuard history;
   private final SwitchAlarms alarms;
+  private final RepeatedCheck check;
+  private final Confirmations confirmations;
   private final long roleVersion;
   private final Consumer<String> progress;
   private final EtcdShutdown shutdown;
@@ -44,21 +53,29 @@ final class EtcdHandOver {
    */
   private volatile Optional<String> objection = Optional.empty();
 
-  EtcdHandOver(
-      LocalClusterAccess cluster,
-      EtcdCopier copier,
-      EtcdLoader loader,
-      SwitchAlarms alarms,
-      long roleVersion,
-      Consumer<String> progress) {
-    this.cluster = cluster;
-    this.copier = copier;
-    this.loader = loader;
-    this.alarms = alarms;
+  /** The alarms that etcd had besides ours, when this leader first looked under it. */
+  private Optional<Set<AlarmMember>> otherAlarms = Optional.empty();
+
+  /** Moves on to another member of etcd when one cannot be verified. */
+  private int failedVerifications;
+
+  EtcdHandOver(EtcdMoveParts parts, long roleVersion, Consumer<String> progress) {
+    this.cluster = parts.cluster();
+    this.copier = parts.copier();
+    this.loader = parts.loader();
+    this.history = parts.history();
+    this.alarms = parts.alarms();
+    this.check = parts.check();
+    this.confirmations = parts.confirmations();
     this.roleVersion = roleVersion;
     this.progress = progress;
     this.shutdown = new EtcdShutdown(cluster::nanos);
     this.begunNanos = cluster.nanos();
+  }
+
+  /** The code with which a person confirms the shutdown. It holds for one attempt. */
+  static String shutdownCode(UUID cluster, long roleVersion) {
+    return Confirmations.Subject.SHUTDOWN.code(cluster, roleVersion);
   }
 
   boolean isOf(Lineage lineage) {
@@ -77,10 +94,11 @@ final class EtcdHandOver {
           Optional.of("the last checks took more than %d s".formatted(TIME_TO_SEAL.toSeconds()));
     }
     try {
+      history.requireNoHold();
       if (!hasObjection() && source.sealed()) {
         awaitShutdown(etcd, source, forced);
       } else if (!hasObjection()) {
-        seal(etcd, source);
+        seal(etcd);
       }
     } catch (CopyRefused | DataTooLarge | PrimaryClient.LoginRefused e) {
       objection = Optional.of(String.valueOf(e.getMessage()));
@@ -98,14 +116,19 @@ final class EtcdHandOver {
    * Stops etcd's writes, and seals the copy once it is complete. The seal names the version from
    * before the checks, so it holds only for what was checked.
    */
-  private void seal(EtcdClient etcd, EtcdSource source) throws IOException, InterruptedException {
+  private void seal(EtcdClient etcd) throws IOException, InterruptedException {
     progress.accept("stopping etcd's writes, and taking its last revisions: keep etcd running");
     var unused = copier.head(etcd);
-    SwitchAlarms.Found found = alarms.sweep(etcd, roleVersion);
-    found.requireNoForeignAlarm();
-    if (!found.raised()) {
+    if (!alarms.sweep(etcd, roleVersion).raised()) {
+      var _ = check.require(etcd);
+      // A change of the accounts needs a person if it is first seen under the alarm.
+      if (!copier.checkUsers(etcd)) {
+        objection = loader.reason();
+        return;
+      }
       alarms.raise(etcd, roleVersion);
     }
+    EtcdSource source = copier.source();
     boolean complete =
         loader.reason().isEmpty()
             && copier.copyTowards(etcd, copier.head(etcd).revision())
@@ -117,52 +140,113 @@ final class EtcdHandOver {
       objection = LeaseComparison.differences(cluster.state(), etcd).stream().findFirst();
     }
     if (complete && !hasObjection()) {
-      cluster.execute(
-          new StandbyCommand.SealEtcd(roleVersion, source.version(), etcd.memberUrls()));
-      if (cluster.state().lineage().isSealed()) {
-        progress.accept("the cluster has all of etcd's data: stop etcd");
-      }
+      commitSeal(etcd, source);
+    }
+  }
+
+  /** Checks etcd once more, because its database may have grown up to the alarm. */
+  private void commitSeal(EtcdClient etcd, EtcdSource source)
+      throws IOException, InterruptedException {
+    EtcdCheck last = check.require(etcd);
+    otherAlarms = Optional.of(last.alarms());
+    List<String> urls = EtcdSurvey.urls(last.survey().members());
+    objection = changeSinceAlarm(etcd, urls);
+    if (!hasObjection()) {
+      cluster.execute(new StandbyCommand.SealEtcd(roleVersion, source.version(), urls));
+    }
+    if (cluster.state().lineage().isSealed()) {
+      progress.accept("the cluster has all of etcd's data: stop etcd");
     }
   }
 
   private void awaitShutdown(EtcdClient etcd, EtcdSource source, boolean forced)
       throws IOException, InterruptedException {
-    Optional<EtcdClient.Probe> answer =
-        shutdown.look(etcd, source.clusterId(), source.memberUrls());
-    if (answer.filter(it -> etcd.endpoints().contains(it.url())).isPresent()) {
-      verify(etcd);
-    }
-    progress.accept(
-        answer
-            .map(
-                it ->
-                    "the cluster has all of etcd's data: stop etcd, which still answers at "
-                        + it.url()
-                        + (it.clusterId().isPresent() ? "" : " (" + it.detail() + ")"))
-            .orElse("etcd no longer answers, and the cluster takes over if that lasts"));
-    if (!hasObjection() && (forced || shutdown.isComplete())) {
+    String code = shutdownCode(cluster.id(), roleVersion);
+    boolean confirmedBefore = confirmations.has(code);
+    boolean stopped =
+        switch (shutdown.look(etcd, source)) {
+          case EtcdShutdown.Running(List<EtcdClient.Probe> answers) -> {
+            EtcdClient.Probe first = answers.getFirst();
+            progress.accept(
+                "the cluster has all of etcd's data: stop etcd, which still answers at "
+                    + first.url()
+                    + (first.clusterId().isPresent() ? "" : " (" + first.detail() + ")"));
+            if (confirmedBefore) {
+              confirmations.discard(code); // It was wrong, and must not cover a later partition.
+            }
+            verify(etcd, source, answers);
+            yield false;
+          }
+          case EtcdShutdown.Unproven(String missing) -> {
+            progress.accept(
+                "etcd does not answer, but nothing proves that it has stopped (%s). Once you know that all its processes have ended, confirm the shutdown. %s"
+                    .formatted(missing, Remedy.CONFIRM.text(code)));
+            yield confirmations.has(code);
+          }
+          case EtcdShutdown.Undecided _ -> {
+            progress.accept("checking whether all members of etcd have stopped");
+            yield false;
+          }
+          case EtcdShutdown.Stopped _ -> true;
+        };
+    if (!hasObjection() && (forced || stopped)) {
       cluster.execute(new StandbyCommand.TakeOverEtcd(source.version(), cluster.newId()));
     }
   }
 
-  /**
-   * Checks that etcd has not changed since the seal. The alarm does not stop changes of users, and
-   * a client of etcd may disarm it.
-   */
-  private void verify(EtcdClient etcd) throws IOException, InterruptedException {
+  /** Asks a member that still answers, since the endpoints may already lead to this cluster. */
+  private void verify(EtcdClient etcd, EtcdSource source, List<EtcdClient.Probe> answers)
+      throws IOException, InterruptedException {
+    List<String> trusted =
+        answers.stream()
+            .map(EtcdClient.Probe::url)
+            .filter(
+                url ->
+                    etcd.endpoints().contains(url)
+                        || source.findings().addresses().urls().contains(url))
+            .toList();
+    if (trusted.isEmpty()) {
+      return;
+    }
     try {
-      if (copier.head(etcd).revision() != copier.revision()) {
-        objection = Optional.of("etcd has accepted a write after its writes were stopped");
-      } else if (!alarms.sweep(etcd, roleVersion).raised()) {
-        objection = Optional.of("someone has disarmed the alarm that stops etcd's writes");
-      } else if (!copier.checkUsers(etcd)) {
-        objection = loader.reason();
-      }
+      objection =
+          changeSinceAlarm(
+              etcd.at(trusted.get(failedVerifications % trusted.size())), source.memberUrls());
     } catch (CopyRefused | PrimaryClient.LoginRefused e) {
       throw e;
     } catch (IOException e) {
       // The last members of an etcd that is being shut down have no majority.
       log.debug("etcd cannot confirm that it is unchanged: {}", e.getMessage());
+      failedVerifications++;
     }
+  }
+
+  /**
+   * The alarm does not stop changes of users or members. A client may disarm it, and before 3.6
+   * another alarm displaces it.
+   */
+  private Optional<String> changeSinceAlarm(EtcdClient etcd, List<String> memberUrls)
+      throws IOException, InterruptedException {
+    if (copier.head(etcd).revision() != copier.revision()) {
+      return Optional.of("etcd has accepted a write after its writes were stopped");
+    }
+    if (!copier.checkUsers(etcd)) {
+      return loader.reason();
+    }
+    SwitchAlarms.Found found = alarms.sweep(etcd, roleVersion);
+    if (!found.raised()) {
+      return Optional.of("someone has disarmed the alarm that stops etcd's writes");
+    }
+    otherAlarms = otherAlarms.or(() -> Optional.of(found.others()));
+    if (!otherAlarms.orElseThrow().equals(found.others())
+        || found.others().stream().anyMatch(it -> it.getAlarm() == AlarmType.CORRUPT)) {
+      return Optional.of("etcd's other alarms have changed");
+    }
+    if (!etcd.refusesWrites()) {
+      return Optional.of("etcd accepts writes, although it lists the alarm that stops them");
+    }
+    return memberUrls.containsAll(EtcdSurvey.urls(etcd.members()))
+        ? Optional.empty()
+        : Optional.of("etcd's members have changed");
   }
 }

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import sys.storage.raft.node.standby.LocalClusterAccess;
 import sys.storage.raft.node.standby.PrimaryClient;
 import sys.storage.raft.node.standby.PrimarySnapshotLoader;
+import sys.storage.raft.node.state.lineage.EtcdFindings;
 import sys.storage.raft.node.state.lineage.EtcdSource;
 import sys.storage.raft.node.state.standby.DataTooLarge;
 
@@ -54,6 +55,9 @@ final class EtcdLoader implements AutoCloseable {
 
   /** Why a snapshot is needed, if one is. */
   Optional<String> reason() {
+    if (cluster.state().lineage().etcdFindings().history() instanceof EtcdFindings.Replaceable) {
+      return Optional.of("a person has given up the copy");
+    }
     return cluster.state().lineage().canExtendEtcdCopy()
         ? request
         : Optional.of("the cluster has no usable copy of etcd");

@@ -7,6 +7,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raft.client.admin.EtcdCheckResult;
+import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
 import sys.storage.raft.client.settings.FeatureLevel;
@@ -48,6 +50,9 @@ public final class EtcdReplicator implements AutoCloseable {
   private final EtcdLoader loader;
   private final EtcdCopier copier;
   private final SwitchAlarms alarms;
+  private final HistoryGuard history;
+  private final RepeatedCheck check;
+  private final Confirmations confirmations = new Confirmations();
   private SwitchPreparation preparation;
   private volatile long roleVersion = -1;
   private long nextPollNanos;
@@ -56,7 +61,11 @@ public final class EtcdReplicator implements AutoCloseable {
   private volatile Optional<EtcdHandOver> handOver = Optional.empty();
   private volatile Report report = new Report(Copying.DISCONNECTED, "connecting to etcd");
 
-  private record Report(String state, String message) {
+  private record Report(String state, String message, Optional<String> code) {
+    Report(String state, String message) {
+      this(state, message, Optional.empty());
+    }
+
     /**
      * Returns the report for a new role, so that the request to stop etcd ends with its attempt.
      */
@@ -68,11 +77,21 @@ public final class EtcdReplicator implements AutoCloseable {
   public EtcdReplicator(LocalClusterAccess cluster, EtcdSnapshots snapshots) {
     this.cluster = cluster;
     this.state = cluster.state();
+    this.alarms = new SwitchAlarms(cluster);
+    this.history = new HistoryGuard(cluster, confirmations);
+    this.check = new RepeatedCheck(cluster, confirmations);
     this.loader =
-        new EtcdLoader(cluster, snapshots, text -> report = new Report(Copying.LOADING, text));
-    this.copier = new EtcdCopier(cluster, loader, lag);
-    this.alarms = new SwitchAlarms(cluster.id());
+        new EtcdLoader(
+            cluster,
+            new GuardedSnapshots(cluster, snapshots, history, alarms),
+            text -> report = new Report(Copying.LOADING, text));
+    this.copier = new EtcdCopier(cluster, loader, history, lag);
     this.preparation = new SwitchPreparation(cluster, loader);
+  }
+
+  /** Hands a person's confirmation to the next step. Any thread may call this. */
+  public void confirm(String code) {
+    confirmations.receive(code);
   }
 
   public Copying status() {
@@ -83,7 +102,19 @@ public final class EtcdReplicator implements AutoCloseable {
     Report last =
         lineage.standing().version() == reportedVersion ? latest : latest.afterRoleChange();
     long recorded = lineage.position().map(ReplicationPosition::currentAtMillis).orElse(0L);
-    String step = switchStep(lineage, current.filter(it -> it.isOf(lineage)));
+    String step = switchStep(lineage, last, current.filter(it -> it.isOf(lineage)));
+    // An earlier pass is no evidence while the copy fails.
+    Optional<EtcdCheckResult> checked =
+        check
+            .latest()
+            .filter(
+                it ->
+                    last.state.equals(Copying.FOLLOWING)
+                        || (last.state.equals(Copying.REFUSED) && !it.passed()));
+    Optional<String> code =
+        step.equals(EtcdSwitch.AWAITING_SHUTDOWN)
+            ? Optional.of(EtcdHandOver.shutdownCode(cluster.id(), lineage.standing().version()))
+            : last.code.or(() -> checked.flatMap(EtcdCheckResult::riskCode));
     return new Copying(
         last.state,
         last.message,
@@ -91,12 +122,18 @@ public final class EtcdReplicator implements AutoCloseable {
         lag.revisions(state.revision()),
         Optional.of(
             new EtcdSwitch(
-                step, alarms.writesStopped() || step.equals(EtcdSwitch.AWAITING_SHUTDOWN))));
+                step,
+                alarms.writesStopped() || step.equals(EtcdSwitch.AWAITING_SHUTDOWN),
+                checked,
+                code.map(it -> new StandbyStatus.Confirmation(it, confirmations.has(it))))));
   }
 
-  private String switchStep(Lineage lineage, Optional<EtcdHandOver> current) {
+  private String switchStep(Lineage lineage, Report last, Optional<EtcdHandOver> current) {
     if (lineage.role() == ClusterRole.STANDBY) {
-      return mayHaveAlarm(lineage) && !alarms.areGoneAt(lineage.standing().version())
+      boolean checksAccounts =
+          lineage.etcdFindings().accountsGuarded() && !last.state.equals(Copying.REFUSED);
+      return SwitchAlarms.mayExist(lineage)
+              && (checksAccounts || !alarms.areGoneAt(lineage.standing().version()))
           ? EtcdSwitch.UNDOING
           : EtcdSwitch.NONE;
     }
@@ -106,10 +143,6 @@ public final class EtcdReplicator implements AutoCloseable {
       return EtcdSwitch.AWAITING_SHUTDOWN;
     }
     return current.isPresent() ? EtcdSwitch.STOPPING_WRITES : EtcdSwitch.COMPARING;
-  }
-
-  private static boolean mayHaveAlarm(Lineage lineage) {
-    return lineage.etcd().isPresent() && SwitchAlarms.mayExistAt(lineage.standing().version());
   }
 
   /**
@@ -141,10 +174,16 @@ public final class EtcdReplicator implements AutoCloseable {
     } catch (IOException e) {
       fail(e);
       boolean switching = lineage.role() == ClusterRole.PROMOTING;
-      if (switching && forced && !lineage.isSealed() && hasFailedForLong()) {
+      // Force does not accept a risk, and going on without the alarm would lose writes for no need.
+      boolean awaitsAcceptance =
+          report.code.isPresent()
+              && report.code.equals(check.latest().flatMap(EtcdCheckResult::riskCode));
+      if (awaitsAcceptance) {
+        failingSinceNanos = OptionalLong.empty();
+      } else if (switching && forced && !lineage.isSealed() && hasFailedForLong()) {
         overrule(etcd.get());
       }
-      return switching || alarms.writesStopped() ? IDLE : RETRY;
+      return (switching && report.code.isEmpty()) || alarms.writesStopped() ? IDLE : RETRY;
     }
   }
 
@@ -153,6 +192,7 @@ public final class EtcdReplicator implements AutoCloseable {
     roleVersion = version;
     handOver = Optional.empty();
     preparation.close();
+    check.reset();
     preparation = new SwitchPreparation(cluster, loader);
     nextPollNanos = cluster.nanos();
     nextSweepNanos = nextPollNanos;
@@ -167,7 +207,11 @@ public final class EtcdReplicator implements AutoCloseable {
     report =
         new Report(
             needsPerson ? Copying.REFUSED : Copying.DISCONNECTED,
-            String.valueOf(failure.getMessage()));
+            String.valueOf(failure.getMessage()),
+            failure instanceof CopyRefused refused ? refused.code() : Optional.empty());
+    if (!needsPerson) {
+      check.expire();
+    }
     failingSinceNanos = OptionalLong.of(failingSinceNanos.orElseGet(cluster::nanos));
     copier.close();
   }
@@ -183,6 +227,9 @@ public final class EtcdReplicator implements AutoCloseable {
     }
     if (handOver.isPresent()) {
       return handOver.orElseThrow().step(etcd, forced);
+    }
+    if (!state.lineage().etcdFindings().allowsSnapshot()) {
+      return releaseCopy(etcd);
     }
     if (loader.isLoading()) {
       loader.advance();
@@ -201,8 +248,9 @@ public final class EtcdReplicator implements AutoCloseable {
       return Duration.ZERO;
     }
     if (lineage.role() == ClusterRole.PROMOTING) {
-      return prepare(etcd, caughtUp, forced);
+      return prepare(etcd, caughtUp);
     }
+    var _ = check.refresh(etcd, false);
     reportProgress("copying the revisions of the etcd cluster %x".formatted(head.clusterId()));
     if (!caughtUp) {
       return Duration.ZERO;
@@ -216,12 +264,25 @@ public final class EtcdReplicator implements AutoCloseable {
    */
   private boolean findsOwnAlarm(EtcdClient etcd, Lineage lineage)
       throws IOException, InterruptedException {
-    if (!mayHaveAlarm(lineage) || cluster.nanos() - nextSweepNanos < 0) {
+    if (!SwitchAlarms.mayExist(lineage) || cluster.nanos() - nextSweepNanos < 0) {
       return false;
     }
     boolean raised = copier.isSource(etcd.head()) && alarms.sweep(etcd, roleVersion).raised();
     nextSweepNanos = cluster.nanos() + POLL.toNanos();
     return raised && lineage.role() == ClusterRole.PROMOTING;
+  }
+
+  /** Ends what keeps the copy as it is, or throws the question that a person must answer first. */
+  private Duration releaseCopy(EtcdClient etcd) throws IOException, InterruptedException {
+    loader.close();
+    history.requireNoHold();
+    var _ = copier.head(etcd);
+    if (state.lineage().etcdFindings().accountsGuarded()) {
+      new AccountGuard(cluster, alarms, confirmations).lift(etcd, roleVersion);
+    }
+    nextSweepNanos = cluster.nanos();
+    nextPollNanos = nextSweepNanos;
+    return Duration.ZERO;
   }
 
   private Duration beginLoad(EtcdClient etcd, EtcdClient.Head head)
@@ -235,23 +296,23 @@ public final class EtcdReplicator implements AutoCloseable {
     }
     copier.close();
     preparation.restart();
+    check.expire();
+    nextPollNanos = cluster.nanos();
     return loader.begin(etcd, head.clusterId());
   }
 
   private void poll(EtcdClient etcd) throws IOException, InterruptedException {
+    history.checkLog(etcd);
     if (copier.checkUsers(etcd)) {
       var unused = copier.copyLeases(etcd, REFRESHED_LEASES);
     }
     nextPollNanos = cluster.nanos() + POLL.toNanos();
   }
 
-  private Duration prepare(EtcdClient etcd, boolean caughtUp, boolean forced)
+  private Duration prepare(EtcdClient etcd, boolean caughtUp)
       throws IOException, InterruptedException {
+    RepeatedCheck.requirePassed(check.refresh(etcd, true));
     if (caughtUp && preparation.foundEqual()) {
-      if (!forced) {
-        preparation.requireKnownPasswords(etcd);
-      }
-      alarms.sweep(etcd, roleVersion).requireNoForeignAlarm();
       beginHandOver();
       return Duration.ZERO;
     }
@@ -265,14 +326,19 @@ public final class EtcdReplicator implements AutoCloseable {
     preparation.close();
     handOver =
         Optional.of(
-            new EtcdHandOver(cluster, copier, loader, alarms, roleVersion, this::reportProgress));
+            new EtcdHandOver(
+                new EtcdMoveParts(cluster, copier, loader, history, alarms, check, confirmations),
+                roleVersion,
+                this::reportProgress));
   }
 
   private void reportProgress(String message) {
     report = new Report(Copying.FOLLOWING, message);
   }
 
-  /** Takes over with what has been copied. If etcd can be reached, its writes are stopped first. */
+  /**
+   * Takes over with what has been copied. If etcd passes the check, its writes are stopped first.
+   */
   private void overrule(EtcdClient etcd) throws InterruptedException {
     Optional<String> objection = Fencing.objectionToReplacingEtcd(state);
     if (objection.isPresent()) {
@@ -281,15 +347,15 @@ public final class EtcdReplicator implements AutoCloseable {
       return;
     }
     try {
-      if (copier.isSource(etcd.head())) {
-        alarms.raise(etcd, roleVersion);
-      }
+      history.requireNoHold();
+      var _ = check.require(etcd);
+      alarms.raise(etcd, roleVersion);
     } catch (IOException e) {
       log.warn(
           "etcd may still accept writes, so keep all clients away from it: {}", e.getMessage());
     }
     try {
-      // No member calls etcd after the take-over, so nothing is left to be fenced.
+      // etcd knows no hand-over, so nothing is left to be fenced.
       new PromotionAttempt(cluster, roleVersion).complete(false);
     } catch (IOException e) {
       fail(e);

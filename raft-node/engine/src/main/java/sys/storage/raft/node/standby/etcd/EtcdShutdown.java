@@ -1,86 +1,97 @@
 package sys.storage.raft.node.standby.etcd;
 
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import sys.storage.raft.node.standby.etcd.EtcdClient.Probe;
+import sys.storage.raft.node.state.lineage.EtcdFindings;
+import sys.storage.raft.node.state.lineage.EtcdSource;
 
 /**
- * Decides when an etcd counts as shut down. Its alarm keeps it from accepting writes in any case,
- * but an etcd that still runs would serve stale reads and renew leases. Not thread-safe.
+ * Looks for proof that an etcd has stopped (rule 43 in docs/internals/protocol.md). One that still
+ * runs would serve stale reads and renew leases, so that two clients could hold one lock. Silence
+ * proves nothing, and neither does an endpoint, which may be a load balancer. Not thread-safe.
  */
 final class EtcdShutdown {
-  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
-
-  /**
-   * The wait after refused connections. A refused connection shows that nothing listens, so a
-   * second look is enough.
-   */
+  /** How long all members must refuse connections. The probes of one round are not simultaneous. */
   private static final Duration AFTER_REFUSALS = Duration.ofMillis(400);
 
-  /**
-   * The wait after an advertised URL has timed out. Many members advertise URLs that cannot be
-   * reached from here even while they run.
-   */
-  private static final Duration AFTER_SILENT_MEMBER = Duration.ofSeconds(3);
-
-  private static final Duration AFTER_SILENT_ENDPOINT = Duration.ofSeconds(6);
-
   private final LongSupplier nanos;
-  private int silentRounds;
-  private long silentSinceNanos;
-  private boolean complete;
+  private boolean answered;
+  private OptionalLong refusedSinceNanos = OptionalLong.empty();
+
+  /** The result of one round of probes. */
+  sealed interface Look {}
+
+  record Running(List<Probe> answers) implements Look {}
+
+  /** Nothing answers, but etcd may still run. */
+  record Unproven(String missing) implements Look {}
+
+  /** Another round is needed before anything can be said. */
+  record Undecided() implements Look {}
+
+  record Stopped() implements Look {}
 
   EtcdShutdown(LongSupplier nanos) {
     this.nanos = nanos;
   }
 
-  /** Probes once, and returns an address at which etcd still answers, preferably an endpoint. */
-  Optional<Probe> look(EtcdClient etcd, long clusterId, List<String> memberUrls)
-      throws InterruptedException {
+  Look look(EtcdClient etcd, EtcdSource source) throws InterruptedException {
     long askedNanos = nanos.getAsLong();
+    OptionalLong refusedBefore = refusedSinceNanos;
+    refusedSinceNanos = OptionalLong.empty();
     List<String> endpoints = etcd.endpoints();
-    // While an endpoint answers, the other URLs do not matter, and their timeouts would cost time.
-    List<String> urls = silentRounds == 0 ? endpoints : withMembers(endpoints, memberUrls);
-    List<Probe> probes = etcd.probe(urls, PROBE_TIMEOUT);
-    Optional<Probe> answer =
-        probes.stream().filter(it -> mayBeEtcd(it, clusterId, endpoints)).findFirst();
-    if (answer.isPresent()) {
-      silentRounds = 0;
-    } else if (silentRounds++ == 0) {
-      silentSinceNanos = askedNanos;
+    EtcdFindings.Addresses addresses = source.findings().addresses();
+    // While etcd answers, URLs that were never reached do not matter, and their timeouts would cost
+    // time.
+    boolean partial = answered;
+    List<Probe> probes =
+        etcd.probe(
+            withMembers(endpoints, partial ? addresses.urls() : source.memberUrls()),
+            EtcdClient.PROBE_TIMEOUT);
+    List<Probe> answers =
+        probes.stream()
+            .filter(
+                it ->
+                    it.mayBe(source.clusterId())
+                        || (it.outcome() == Probe.Outcome.ANSWERED && endpoints.contains(it.url())))
+            .toList();
+    answered =
+        answers.stream()
+            .anyMatch(it -> endpoints.contains(it.url()) || addresses.urls().contains(it.url()));
+    if (!answers.isEmpty()) {
+      return new Running(answers);
     }
-    complete =
-        silentRounds > 1
-            && nanos.getAsLong() - silentSinceNanos >= patience(probes, endpoints).toNanos();
-    return answer;
-  }
-
-  boolean isComplete() {
-    return complete;
+    Optional<String> missing = missingProof(probes, addresses);
+    if (missing.isPresent()) {
+      return partial && !addresses.complete() ? new Undecided() : new Unproven(missing.get());
+    }
+    refusedSinceNanos = OptionalLong.of(refusedBefore.orElse(askedNanos));
+    return askedNanos - refusedSinceNanos.getAsLong() >= AFTER_REFUSALS.toNanos()
+        ? new Stopped()
+        : new Undecided();
   }
 
   private static List<String> withMembers(List<String> endpoints, List<String> memberUrls) {
     return Stream.concat(endpoints.stream(), memberUrls.stream()).distinct().toList();
   }
 
-  /**
-   * Whether the answer may come from the followed etcd. An advertised URL such as localhost may
-   * lead to an unrelated etcd from here.
-   */
-  private static boolean mayBeEtcd(Probe probe, long clusterId, List<String> endpoints) {
-    return probe.outcome() == Probe.Outcome.ANSWERED
-        && (endpoints.contains(probe.url()) || probe.clusterId().orElse(clusterId) == clusterId);
+  private static Optional<String> missingProof(
+      List<Probe> probes, EtcdFindings.Addresses addresses) {
+    if (!addresses.complete()) {
+      return Optional.of("the leader has not reached each member at a URL of its own");
+    }
+    return probes.stream()
+        .filter(it -> addresses.urls().contains(it.url()) && !provesEnd(it))
+        .map(it -> it.url() + ": " + it.detail())
+        .findFirst();
   }
 
-  private static Duration patience(List<Probe> probes, List<String> endpoints) {
-    return probes.stream()
-        .filter(it -> it.outcome() == Probe.Outcome.TIMED_OUT)
-        .map(it -> endpoints.contains(it.url()) ? AFTER_SILENT_ENDPOINT : AFTER_SILENT_MEMBER)
-        .max(Comparator.naturalOrder())
-        .orElse(AFTER_REFUSALS);
+  private static boolean provesEnd(Probe probe) {
+    return probe.outcome() == Probe.Outcome.REFUSED;
   }
 }

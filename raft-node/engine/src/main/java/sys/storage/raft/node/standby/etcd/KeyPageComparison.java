@@ -14,6 +14,7 @@ import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.keyspace.Keyspace;
 import sys.storage.raft.node.state.read.PinnedRevision;
 import sys.storage.raft.node.state.read.RangePage;
@@ -26,11 +27,12 @@ import sys.storage.raft.node.state.read.RangePage;
  * the last one is open, so that they also cover the keys that only etcd has.
  *
  * @param keys the number of the cluster's keys in the page
+ * @param shared how many of those keys etcd has too
  * @param bytes the size of those keys and their values
  * @param resumeAfter empty for the last page
  */
 record KeyPageComparison(
-    int keys, long bytes, List<String> differences, Optional<Key> resumeAfter) {
+    int keys, int shared, long bytes, List<String> differences, Optional<Key> resumeAfter) {
   /**
    * The number of slices in a page. The state's lock is free between slices. Four hold up to 2,048
    * keys, or about 1 MiB.
@@ -42,6 +44,12 @@ record KeyPageComparison(
    * Appended to a key, it gives the next key.
    */
   private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+
+  /** The limit of a request that may return keys which the cluster does not have yet. */
+  private static final int LIMIT_WITH_NEWER_KEYS = 2_048;
+
+  /** In a request, this stands for etcd's newest revision. */
+  private static final long NEWEST = 0;
 
   private static final Comparator<ByteString> ORDER =
       ByteString.unsignedLexicographicalComparator();
@@ -73,39 +81,95 @@ record KeyPageComparison(
             .setKey(behind(after))
             .setRangeEnd(behind(last))
             .setRevision(etcdRevision);
-    return new KeyPageComparison(keys, bytes, compare(ours, etcd, range), last);
+    var found = new Differences();
+    int shared =
+        etcdRevision == NEWEST
+            ? compareWithLater(ours, EtcdRevisions.toEtcd(pinned.revision()), etcd, range, found)
+            : compare(ours, etcd, range, found);
+    return new KeyPageComparison(keys, shared, bytes, found.lines(), last);
+  }
+
+  /** Compares a page with etcd's newest keys, and reports only what later writes cannot explain. */
+  static KeyPageComparison withNewest(PinnedRevision pinned, Optional<Key> after, EtcdClient etcd)
+      throws IOException, InterruptedException, EtcdFailure {
+    return of(pinned, after, etcd, NEWEST);
+  }
+
+  private static int compareWithLater(
+      Deque<KeyValue> ours,
+      long revision,
+      EtcdClient etcd,
+      RangeRequest.Builder range,
+      Differences found)
+      throws IOException, InterruptedException {
+    int shared = 0;
+    RangeResponse page;
+    do {
+      page = nextPage(etcd, range.setLimit(LIMIT_WITH_NEWER_KEYS));
+      for (KeyValue theirs : page.getKvsList()) {
+        while (!ours.isEmpty() && ORDER.compare(ours.getFirst().getKey(), theirs.getKey()) < 0) {
+          ours.removeFirst();
+        }
+        if (theirs.getCreateRevision() > revision) {
+          continue;
+        }
+        if (ours.isEmpty() || !ours.getFirst().getKey().equals(theirs.getKey())) {
+          found.add(onlyIn(true, theirs));
+          continue;
+        }
+        shared++;
+        if (!isLaterVersion(ours.getFirst(), theirs, revision)) {
+          difference(ours.getFirst(), theirs).ifPresent(how -> found.add(line(theirs, how)));
+        }
+      }
+    } while (page.getMore() && !ours.isEmpty() && !found.isFull());
+    return shared;
+  }
+
+  private static boolean isLaterVersion(KeyValue ours, KeyValue theirs, long revision) {
+    return theirs.getModRevision() > revision
+        && theirs.getCreateRevision() == ours.getCreateRevision()
+        && theirs.getVersion() > ours.getVersion();
+  }
+
+  /** Reads a page, and moves the start of the range behind it. */
+  private static RangeResponse nextPage(EtcdClient etcd, RangeRequest.Builder range)
+      throws IOException, InterruptedException {
+    RangeResponse page = etcd.range(range.build());
+    if (page.getMore() && page.getKvsCount() == 0) {
+      throw new IOException("etcd announced more keys, but sent none");
+    }
+    if (page.getMore()) {
+      range.setKey(page.getKvsList().getLast().getKey().concat(ZERO));
+    }
+    return page;
   }
 
   private static ByteString behind(Optional<Key> key) {
     return key.map(it -> ByteString.copyFrom(it.next().bytes())).orElse(ZERO);
   }
 
-  private static List<String> compare(
-      Deque<KeyValue> ours, EtcdClient etcd, RangeRequest.Builder range)
+  private static int compare(
+      Deque<KeyValue> ours, EtcdClient etcd, RangeRequest.Builder range, Differences found)
       throws IOException, InterruptedException {
-    var found = new Differences();
+    int shared = 0;
     RangeResponse page;
     do {
-      page = etcd.range(range.setLimit(ours.size() + 1L).build());
-      if (page.getMore() && page.getKvsCount() == 0) {
-        throw new IOException("etcd announced more keys, but sent none");
-      }
+      page = nextPage(etcd, range.setLimit(ours.size() + 1L));
       for (KeyValue theirs : page.getKvsList()) {
         while (!ours.isEmpty() && ORDER.compare(ours.getFirst().getKey(), theirs.getKey()) < 0) {
           found.add(onlyIn(false, ours.removeFirst()));
         }
         if (!ours.isEmpty() && ours.getFirst().getKey().equals(theirs.getKey())) {
+          shared++;
           difference(ours.removeFirst(), theirs).ifPresent(how -> found.add(line(theirs, how)));
         } else {
           found.add(onlyIn(true, theirs));
         }
       }
-      if (page.getMore()) {
-        range.setKey(page.getKvsList().getLast().getKey().concat(ZERO));
-      }
     } while (page.getMore() && !found.isFull());
     ours.forEach(left -> found.add(onlyIn(false, left)));
-    return found.lines();
+    return shared;
   }
 
   /** Describes how two versions of a key differ. The text omits values, which may be secrets. */

@@ -1,12 +1,14 @@
 package sys.storage.raft.node.standby.etcd;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.hash.Hashing;
 import java.io.IOException;
 import java.util.List;
-import java.util.OptionalLong;
-import java.util.UUID;
+import java.util.Set;
 import sys.storage.raft.etcd.api.AlarmMember;
 import sys.storage.raft.etcd.api.AlarmType;
+import sys.storage.raft.node.standby.LocalClusterAccess;
+import sys.storage.raft.node.state.lineage.Lineage;
 
 /**
  * The CORRUPT alarms with which this cluster stops an etcd's writes. An alarm's member ID is a tag:
@@ -21,68 +23,70 @@ final class SwitchAlarms {
   /** A new cluster has this role version as a standby, until its first switch. */
   private static final long BEFORE_ANY_SWITCH = 1;
 
+  private final FindingsLog findings;
   private final long prefix;
   private volatile long sweptVersion = BEFORE_ANY_SWITCH;
   private volatile boolean writesStopped;
 
   /**
    * @param raised whether the alarm of the current attempt is active
-   * @param foreign the member ID of a CORRUPT alarm that this cluster has not raised
+   * @param others the alarms that this cluster has not raised
    */
-  record Found(boolean raised, OptionalLong foreign) {
-    /**
-     * Refuses the switch if etcd has a CORRUPT alarm that this cluster has not raised. Two clusters
-     * must not both continue one etcd's revisions, and none those of a damaged etcd.
-     */
-    void requireNoForeignAlarm() throws CopyRefused {
-      if (foreign.isPresent()) {
-        throw new CopyRefused(
-            "etcd has a CORRUPT alarm for the member ID %s, so it is damaged, or another cluster is switching from it: find the cause before you run etcdctl alarm disarm"
-                .formatted(Long.toUnsignedString(foreign.getAsLong())));
-      }
-    }
-  }
+  record Found(boolean raised, Set<AlarmMember> others) {}
 
-  SwitchAlarms(UUID cluster) {
+  SwitchAlarms(LocalClusterAccess cluster) {
+    this.findings = new FindingsLog(cluster);
     this.prefix =
-        Hashing.sha256().hashUnencodedChars(cluster.toString()).asLong()
+        Hashing.sha256().hashUnencodedChars(cluster.id().toString()).asLong()
             & Long.MAX_VALUE
             & ~VERSION_MASK;
   }
 
-  static boolean mayExistAt(long roleVersion) {
-    return roleVersion > BEFORE_ANY_SWITCH;
+  static boolean mayExist(Lineage lineage) {
+    return lineage.etcd().isPresent() && lineage.standing().version() > BEFORE_ANY_SWITCH;
   }
 
   void raise(EtcdClient etcd, long roleVersion) throws IOException, InterruptedException {
+    guardAccounts();
     writesStopped = true;
     etcd.raiseAlarm(prefix | roleVersion);
   }
 
+  /** Shows that etcd lets this cluster change alarms, by disarming one that no attempt raises. */
+  void rehearse(EtcdClient etcd) throws IOException, InterruptedException {
+    etcd.disarm(prefix);
+  }
+
+  private void guardAccounts() throws IOException, InterruptedException {
+    findings.record(findings.source(), it -> it.withAccountsGuarded(true));
+  }
+
+  Set<AlarmMember> others(List<AlarmMember> active) {
+    return active.stream().filter(it -> !isOwn(it)).collect(ImmutableSet.toImmutableSet());
+  }
+
   /** Disarms the alarms of attempts that have ended, and returns what remains. */
   Found sweep(EtcdClient etcd, long roleVersion) throws IOException, InterruptedException {
-    List<Long> tags =
-        etcd.alarms().stream()
-            .filter(alarm -> alarm.getAlarm() == AlarmType.CORRUPT)
-            .map(AlarmMember::getMemberID)
-            .toList();
-    OptionalLong foreign = OptionalLong.empty();
+    List<AlarmMember> active = etcd.alarms();
+    List<Long> tags = active.stream().filter(this::isOwn).map(AlarmMember::getMemberID).toList();
     for (long tag : tags) {
-      if (!isOwn(tag)) {
-        foreign = OptionalLong.of(tag);
-      } else if (hasEnded(tag, roleVersion)) {
+      if (hasEnded(tag, roleVersion)) {
         writesStopped = true;
+        // A delayed call may have raised the alarm after the guard was lifted.
+        guardAccounts();
         etcd.disarm(tag);
+      } else if (!findings.current().accountsGuarded()) {
+        guardAccounts();
       }
     }
     boolean raised = tags.contains(prefix | roleVersion);
     writesStopped = raised;
     sweptVersion = roleVersion;
-    return new Found(raised, foreign);
+    return new Found(raised, others(active));
   }
 
-  private boolean isOwn(long tag) {
-    return (tag & ~VERSION_MASK) == prefix;
+  private boolean isOwn(AlarmMember alarm) {
+    return alarm.getAlarm() == AlarmType.CORRUPT && (alarm.getMemberID() & ~VERSION_MASK) == prefix;
   }
 
   private static boolean hasEnded(long tag, long roleVersion) {

@@ -50,7 +50,7 @@ final class SwitchPreparation implements AutoCloseable {
         status.message()
             + status.examples().stream().findFirst().map(it -> " (" + it + ")").orElse("");
     if (status.state().equals(ComparisonStatus.DIFFERENT) && !reloaded) {
-      log.warn("the copy of etcd is loaded again, because {}", finding);
+      log.warn("the copy of etcd is in doubt, because {}", finding);
       reloaded = true;
       loader.request(finding);
     } else if (cluster.nanos() - comparedNanos < RETRY.toNanos()) {
@@ -60,15 +60,6 @@ final class SwitchPreparation implements AutoCloseable {
     }
     restart();
     return Duration.ZERO;
-  }
-
-  /** Only the revision of etcd's users shows whether a password has changed since the snapshot. */
-  void requireKnownPasswords(EtcdClient etcd) throws IOException, InterruptedException {
-    if (!cluster.state().rights().accounts().users().isEmpty()
-        && etcd.authState().revision().isEmpty()) {
-      throw new CopyRefused(
-          "this etcd 3.4 does not show whether a password has changed: let the members read /metrics at its endpoints, upgrade it, or force the switch");
-    }
   }
 
   /** Forgets what has been compared, for example because a snapshot replaces it. */

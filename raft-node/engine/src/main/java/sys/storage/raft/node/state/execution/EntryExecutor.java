@@ -60,6 +60,7 @@ public final class EntryExecutor implements AutoCloseable {
   public void restore(DataInputStream body) throws IOException {
     SnapshotBody.Head head = data.replace(body);
     lineage = head.lineage();
+    etcdCopies.holdHistory(lineage);
     secret = head.secret();
     arriving.close();
     if (head.version() >= SnapshotBody.WITH_LINEAGE) {
@@ -82,6 +83,7 @@ public final class EntryExecutor implements AutoCloseable {
               : StandbyCodec.readOnlyReply();
         }
         lineage = after(StandbyCodec.decode(entry), entry);
+        etcdCopies.holdHistory(lineage);
         if (!lineage.role().copies()) {
           arriving.close();
         }
@@ -160,7 +162,9 @@ public final class EntryExecutor implements AutoCloseable {
     return switch (command) {
       case StandbyCommand.RoleChange change -> {
         ClusterRoleState next = standing.after(change);
-        yield next.equals(standing) ? lineage : unsealed(lineage.with(next));
+        yield next.equals(standing)
+            ? lineage
+            : EtcdCopyExecutor.afterRoleChange(unsealed(lineage.with(next)));
       }
       case StandbyCommand.HandOver handOver ->
           lineage.ownsEpoch() ? lineage.with(standing.after(handOver, lineage.epochs())) : lineage;
@@ -176,6 +180,7 @@ public final class EntryExecutor implements AutoCloseable {
               : lineage;
       case StandbyCommand.Copying copying ->
           standing.role().copies() ? copies.execute(copying, lineage) : lineage;
+      case StandbyCommand.RecordEtcdFindings findings -> etcdCopies.record(findings, lineage);
       case StandbyCommand.OfEtcd ofEtcd ->
           lineage.canExtendEtcdCopy() ? afterEtcd(ofEtcd, entry) : lineage;
     };

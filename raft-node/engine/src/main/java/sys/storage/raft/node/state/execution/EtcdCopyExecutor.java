@@ -3,8 +3,13 @@ package sys.storage.raft.node.state.execution;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.state.format.SnapshotBody;
+import sys.storage.raft.node.state.history.RetainedHistory;
+import sys.storage.raft.node.state.lineage.ClusterRole;
 import sys.storage.raft.node.state.lineage.ClusterRoleState;
 import sys.storage.raft.node.state.lineage.Epoch;
 import sys.storage.raft.node.state.lineage.EpochHistory;
@@ -20,6 +25,9 @@ import sys.storage.raft.node.state.standby.PartialPrimarySnapshot;
  */
 final class EtcdCopyExecutor {
 
+  /** How long etcd's clients have after the take-over to resume their watches. */
+  private static final Duration TIME_TO_RESUME = Duration.ofMinutes(10);
+
   private final StoredData data;
   private final PartialPrimarySnapshot arriving;
 
@@ -34,12 +42,16 @@ final class EtcdCopyExecutor {
     EtcdSource source = head.lineage().etcd().orElseThrow();
     long revision = data.keyspace().revision();
     if (lineage.isSealed()
+        || !lineage.etcdFindings().allowsSnapshot()
         || lineage.refusalOfEtcd(source.clusterId(), revision, head.revision()).isPresent()) {
       return lineage;
     }
+    int level = data.sessions().level();
     try (DataInputStream body = whole.open()) {
       var unused = data.replace(body);
     }
+    // Findings may have raised the level since the snapshot was converted.
+    data.sessions().raiseLevel(level);
     // Unrelated etcds often have the same cluster ID, so that ID cannot serve as the origin.
     EpochHistory epochs =
         lineage.epochs().isEmpty()
@@ -47,7 +59,42 @@ final class EtcdCopyExecutor {
             : lineage.epochs();
     return lineage
         .copying(epochs, position(revision(), 0, 0))
-        .with(lineage.etcd().orElse(source).next());
+        .with(lineage.etcd().orElse(source).next().with(lineage.etcdFindings().afterSnapshot()));
+  }
+
+  Lineage record(StandbyCommand.RecordEtcdFindings command, Lineage lineage) {
+    Optional<EtcdSource> source = lineage.etcd().filter(it -> it.version() == command.version());
+    if (source.isEmpty() || lineage.ownsEpoch()) {
+      return lineage;
+    }
+    data.sessions().raiseLevel(FeatureLevel.ETCD_FINDINGS.number());
+    return lineage.with(source.get().recording(command.findings()));
+  }
+
+  /** An undo withdraws the risks that were accepted for the switch. */
+  static Lineage afterRoleChange(Lineage lineage) {
+    return lineage
+        .etcd()
+        .filter(_ -> lineage.role() == ClusterRole.STANDBY)
+        .map(it -> lineage.with(it.with(it.findings().withAccepted(Set.of()))))
+        .orElse(lineage);
+  }
+
+  /**
+   * Keeps etcd's history from expiring, because a client resumes an idle watch at its last event,
+   * which may be days old.
+   */
+  void holdHistory(Lineage lineage) {
+    if (lineage.etcd().isPresent() && !lineage.epochs().isEmpty()) {
+      data.keyspace()
+          .compactor()
+          .retained()
+          .holdUntil(
+              lineage.ownsEpoch()
+                  ? lineage.epochs().latest().getLast().startClockMillis()
+                      + TIME_TO_RESUME.toMillis()
+                  : RetainedHistory.INDEFINITELY);
+    }
   }
 
   Lineage copy(StandbyCommand.CopyEtcd copy, Lineage lineage, long clockMillis) throws IOException {

@@ -105,6 +105,7 @@ final class StandbyCopyExecutor {
           StandbyCommand.StandbySeen _,
           StandbyCommand.StandbyCalled _,
           StandbyCommand.OfEtcd _,
+          StandbyCommand.RecordEtcdFindings _,
           StandbyCommand.Copying _ ->
           owner;
     };

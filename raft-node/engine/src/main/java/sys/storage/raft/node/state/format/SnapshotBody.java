@@ -25,6 +25,7 @@ import sys.storage.raft.node.state.keyspace.HistoryCompactor;
 import sys.storage.raft.node.state.keyspace.KeyRecordStore;
 import sys.storage.raft.node.state.keyspace.Keyspace;
 import sys.storage.raft.node.state.keyspace.Leases;
+import sys.storage.raft.node.state.lineage.EtcdFindings;
 import sys.storage.raft.node.state.lineage.EtcdSource;
 import sys.storage.raft.node.state.lineage.KnownStandbys;
 import sys.storage.raft.node.state.lineage.Lineage;
@@ -47,7 +48,8 @@ import sys.storage.raft.node.state.standby.PartialPrimarySnapshot;
  * the lineage and the partial snapshot of the primary. Version 6 adds the secret, and the lineage's
  * standbys. Version 7 ends the head with the revision of the last compaction by a client (8) and
  * the {@link RetainedHistory.Saved}, and its changes may begin before the oldest revision. Version
- * 8 appends the lineage's {@link EtcdSource} to the head: 1 followed by its value, or 0.
+ * 8 appends the lineage's {@link EtcdSource} to the head: 1 followed by its value, or 0. Version 9
+ * appends the {@link EtcdFindings} to that value.
  */
 public final class SnapshotBody {
 
@@ -62,6 +64,7 @@ public final class SnapshotBody {
   static final int WITH_SECRET = 6;
   static final int WITH_RETENTION = 7;
   static final int WITH_ETCD = 8;
+  static final int WITH_ETCD_FINDINGS = 9;
 
   private static final int END = 0;
   private static final int CHANGE = 1;
@@ -80,6 +83,9 @@ public final class SnapshotBody {
 
   /** Returns the body version that all members can read at a feature level. */
   public static int version(int featureLevel) {
+    if (FeatureLevel.ETCD_FINDINGS.isActiveAt(featureLevel)) {
+      return WITH_ETCD_FINDINGS;
+    }
     if (FeatureLevel.ETCD_PRIMARY.isActiveAt(featureLevel)) {
       return WITH_ETCD;
     }
@@ -176,6 +182,9 @@ public final class SnapshotBody {
         if (lineage.etcd().isPresent()) {
           lineage.etcd().get().writeTo(out);
         }
+      }
+      if (version >= WITH_ETCD_FINDINGS && lineage.etcd().isPresent()) {
+        lineage.etcdFindings().writeTo(out);
       }
     }
 
@@ -285,10 +294,10 @@ public final class SnapshotBody {
   private static Head readHead(DataInputStream in, HistoryLimits options, boolean withSessions)
       throws IOException {
     int version = in.readInt();
-    if (version < WITHOUT_LEASES || version > WITH_ETCD) {
+    if (version < WITHOUT_LEASES || version > WITH_ETCD_FINDINGS) {
       throw new IOException(
           "the snapshot's body has version %d, but this program reads versions %d to %d"
-              .formatted(version, WITHOUT_LEASES, WITH_ETCD));
+              .formatted(version, WITHOUT_LEASES, WITH_ETCD_FINDINGS));
     }
     long revision = in.readLong();
     ClusterSecret secret = version >= WITH_SECRET ? ClusterSecret.readFrom(in) : ClusterSecret.NONE;
@@ -313,7 +322,10 @@ public final class SnapshotBody {
             ? new RetainedHistory.Saved(in.readLong(), in.readLong(), RevisionTimes.readFrom(in))
             : RetainedHistory.Saved.from(oldestRevision);
     if (version >= WITH_ETCD && in.readBoolean()) {
-      lineage = lineage.with(EtcdSource.readFrom(in));
+      EtcdSource source = EtcdSource.readFrom(in);
+      lineage =
+          lineage.with(
+              version >= WITH_ETCD_FINDINGS ? source.with(EtcdFindings.readFrom(in)) : source);
     }
     var reach = new HistoryCompactor.Reach(oldestRevision, oldestForAll, limits, agreed, compacted);
     return new Head(

@@ -8,11 +8,15 @@ import java.util.OptionalLong;
  */
 public final class RetainedHistory {
 
+  /** See {@link #holdUntil}. */
+  public static final long INDEFINITELY = Long.MAX_VALUE;
+
   private final History history;
   private final HistoryRetention retention;
   private final RevisionTimes times;
   private long first;
   private long clockMillis;
+  private long heldUntilMillis = Long.MIN_VALUE;
 
   /**
    * What a snapshot stores about the retained history, besides its changes.
@@ -49,9 +53,20 @@ public final class RetainedHistory {
     clockMillis = millis;
   }
 
+  /**
+   * Lets no revision expire before this log time. The history still gives way when the memory is
+   * short.
+   */
+  public void holdUntil(long millis) {
+    heldUntilMillis = millis;
+  }
+
   /** Notes that the current command has written a revision. */
   public void written(long revision) {
-    times.add(revision, clockMillis);
+    // The times are on the heap, and a hold may last for weeks.
+    if (heldUntilMillis != INDEFINITELY) {
+      times.add(revision, clockMillis);
+    }
   }
 
   /**
@@ -61,7 +76,10 @@ public final class RetainedHistory {
    * @param dataBytes the memory of the state without its history
    */
   public void trim(long required, long dataBytes) {
-    long unexpired = times.writtenBefore(clockMillis - retention.time().toMillis());
+    long unexpired =
+        clockMillis < heldUntilMillis
+            ? 0
+            : times.writtenBefore(clockMillis - retention.time().toMillis());
     long from = Math.clamp(unexpired, first, required + 1);
     giveUpBefore(
         history.firstWithin(retention.roomBeside(dataBytes), from, required + 1), required);

@@ -75,6 +75,10 @@ public record Lineage(
         && position.filter(it -> it.index() != ReplicationPosition.UNKNOWN).isPresent();
   }
 
+  public EtcdFindings etcdFindings() {
+    return etcd.map(EtcdSource::findings).orElse(EtcdFindings.NONE);
+  }
+
   /** Whether the data is the complete copy of an etcd whose writes are stopped. */
   public boolean isSealed() {
     return etcd.filter(EtcdSource::sealed).isPresent();

@@ -52,6 +52,7 @@ public final class StandbyCodec {
   private static final int SEAL_ETCD = 14;
   private static final int RESTART_SWITCH = 15;
   private static final int TAKE_OVER_ETCD = 16;
+  private static final int RECORD_ETCD_FINDINGS = 17;
 
   /**
    * The limit for a decoded length, so that a corrupt length cannot exhaust the heap. It is larger
@@ -175,6 +176,11 @@ public final class StandbyCodec {
         out.writeByte(RESTART_SWITCH);
         out.writeLong(roleVersion);
       }
+      case StandbyCommand.RecordEtcdFindings(long version, EtcdFindings findings) -> {
+        out.writeByte(RECORD_ETCD_FINDINGS);
+        out.writeLong(version);
+        findings.writeTo(out);
+      }
       case StandbyCommand.OfEtcd ofEtcd -> writeOfEtcd(ofEtcd, out);
     }
   }
@@ -199,7 +205,7 @@ public final class StandbyCodec {
         out.writeByte(SEAL_ETCD);
         out.writeLong(roleVersion);
         out.writeLong(version);
-        EtcdSource.writeUrls(memberUrls, out);
+        TextLists.write(memberUrls, out);
       }
       case TakeOverEtcd(long version, UUID epoch) -> {
         out.writeByte(TAKE_OVER_ETCD);
@@ -236,9 +242,11 @@ public final class StandbyCodec {
       case COPY_ETCD -> new CopyEtcd(in.readLong(), in.readLong(), readBlock(in));
       case COPY_ETCD_PARTS ->
           new CopyEtcdParts(in.readLong(), in.readLong(), Uuids.read(in), in.readLong());
-      case SEAL_ETCD -> new SealEtcd(in.readLong(), in.readLong(), EtcdSource.readUrls(in));
+      case SEAL_ETCD -> new SealEtcd(in.readLong(), in.readLong(), TextLists.read(in));
       case RESTART_SWITCH -> new RestartSwitch(in.readLong());
       case TAKE_OVER_ETCD -> new TakeOverEtcd(in.readLong(), Uuids.read(in));
+      case RECORD_ETCD_FINDINGS ->
+          new StandbyCommand.RecordEtcdFindings(in.readLong(), EtcdFindings.readFrom(in));
       default -> throw new IOException("unknown standby command " + kind);
     };
   }

@@ -146,4 +146,12 @@ public sealed interface StandbyCommand {
    * @param epoch a new id for the epoch
    */
   record TakeOverEtcd(long version, UUID epoch) implements OfEtcd {}
+
+  /**
+   * Replaces the findings about etcd. It raises the cluster to {@link FeatureLevel#ETCD_FINDINGS},
+   * which all members must therefore support.
+   *
+   * @param version see {@link OfEtcd#version}
+   */
+  record RecordEtcdFindings(long version, EtcdFindings findings) implements StandbyCommand {}
 }

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.Event;
+import sys.storage.raft.etcd.api.RangeRequest;
+import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.node.standby.LocalClusterAccess;
 import sys.storage.raft.node.standby.PrimaryClient;
 import sys.storage.raft.node.state.StateDriver;
@@ -28,6 +30,7 @@ import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.format.ImportedState;
 import sys.storage.raft.node.state.history.HistoryLimits;
@@ -205,12 +208,35 @@ class EtcdLimitsTest {
             switch (method.getName()) {
               case "head" -> new EtcdClient.Head(CLUSTER, revision());
               case "watch" -> watch((long) arguments[0]);
-              case "leases" -> List.of();
+              case "leases", "endpoints", "probe" -> List.of();
+              case "logPosition" -> new EtcdClient.LogPosition(1, revision(), revision());
+              case "range" -> range((RangeRequest) arguments[0]);
+              case "members" -> throw new IOException("these tests need no check");
+              case "hangUp" -> true;
               case "leaseIds" -> Set.of();
               case "authState" ->
                   new EtcdClient.AuthState(false, OptionalLong.of(Accounts.NONE.revision()));
               default -> throw new AssertionError(method);
             });
+  }
+
+  private RangeResponse range(RangeRequest asked) {
+    int present =
+        keys
+            + revisions.stream()
+                .filter(it -> it.number() > asked.getRevision())
+                .mapToInt(it -> it.events().size())
+                .sum();
+    String end = asked.getRangeEnd().toStringUtf8();
+    var page = RangeResponse.newBuilder();
+    for (int i = 0; i < present; i++) {
+      String name = "%03d".formatted(i);
+      if (name.compareTo(asked.getKey().toStringUtf8()) >= 0
+          && (end.equals("\0") || name.compareTo(end) < 0)) {
+        page.addKvs(EtcdRangeReader.message(new KeyValue(key(i), VALUE, 1, 1, 1, 0)));
+      }
+    }
+    return page.build();
   }
 
   private EtcdClient.Watch watch(long first) {

@@ -14,15 +14,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import sys.storage.raft.etcd.api.MaintenanceGrpc;
-import sys.storage.raft.etcd.api.StatusRequest;
 import sys.storage.raft.node.standby.PrimaryClient;
 import sys.storage.raft.node.standby.etcd.EtcdClient;
 
-/** Finds out from etcd 3.4 what later releases tell through AuthStatus. Thread-safe. */
-final class Etcd34Auth implements AutoCloseable {
+/**
+ * Reads from an older etcd's page of metrics what later releases tell through gRPC. Thread-safe.
+ */
+final class EtcdMetricsReader implements AutoCloseable {
   private static final String REVISION = "etcd_debugging_auth_revision ";
   private static final String APPLIED = "etcd_server_proposals_applied_total ";
+  private static final String QUOTA = "etcd_server_quota_backend_bytes ";
   private static final int MAX_PAGE_BYTES = 4 << 20;
   private static final int ATTEMPTS = 5;
   private static final long PAUSE_MILLIS = 20;
@@ -33,15 +34,21 @@ final class Etcd34Auth implements AutoCloseable {
   /** Whether etcd has shown the metric before. If so, its absence is a failure. */
   private volatile boolean hasMetric;
 
-  Etcd34Auth(SSLContext tls) {
+  EtcdMetricsReader(SSLContext tls) {
     this.tls = tls;
   }
 
   /** Reads the state of authentication from a member of etcd, which must have caught up. */
-  EtcdClient.AuthState read(EtcdConnection connection) throws IOException, InterruptedException {
+  EtcdClient.AuthState authState(EtcdConnection connection)
+      throws IOException, InterruptedException {
     OptionalLong revision = revision(connection);
     // This comes last, so that an etcd that has just stopped does not pass for one without metrics.
     return new EtcdClient.AuthState(isEnabled(connection), revision);
+  }
+
+  /** Returns the quota in bytes, which is negative if etcd has none. */
+  OptionalLong quota(EtcdConnection connection) throws InterruptedException {
+    return value(metrics(connection), QUOTA);
   }
 
   private static boolean isEnabled(EtcdConnection connection)
@@ -61,10 +68,7 @@ final class Etcd34Auth implements AutoCloseable {
 
   private OptionalLong revision(EtcdConnection connection)
       throws IOException, InterruptedException {
-    long applied =
-        connection
-            .call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance())
-            .getRaftAppliedIndex();
+    long applied = connection.status().getRaftAppliedIndex();
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       String page = metrics(connection);
       OptionalLong revision = value(page, REVISION);
