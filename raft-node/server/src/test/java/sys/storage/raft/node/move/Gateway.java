@@ -57,5 +57,6 @@ final class Gateway implements Closeable {
   @Override
   public void close() {
     proxies.values().forEach(TcpProxy::close);
+    proxies.clear();
   }
 }

@@ -178,11 +178,19 @@ final class Move {
         hazards.partition();
       }
       stopEtcd();
-      service.leadTo(members);
+      service.close();
       if (!site.plan.samePort()) {
         clients.endpoints.leadTo(members);
       }
       faults.duringTakeOver();
+      // A login that the kill of a member interrupts would end the Go client's watches, as it does
+      // with etcd.
+      site.journal.waitFor(
+          "a leader that all members know",
+          () ->
+              members.statuses().stream().filter(it -> it.leader().isPresent()).count()
+                  == site.hosts.size());
+      service.leadTo(members);
       if (site.plan.partitions()) {
         stores.awaitState(StandbyStatus.Copying.FOLLOWING, "confirm the shutdown");
         stores.confirm("shutdown");

@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.state.lineage.EtcdFindings;
@@ -15,15 +17,22 @@ import sys.storage.raft.node.state.lineage.EtcdFindings;
  * @param members empty if an endpoint is a proxy, which hides them
  * @param answers by URL
  */
-record EtcdSurvey(List<EtcdClient.Member> members, Map<String, EtcdClient.MemberStatus> answers) {
+record EtcdSurvey(
+    List<String> endpoints,
+    List<EtcdClient.Member> members,
+    Map<String, EtcdClient.MemberStatus> answers) {
   private static final Logger log = LoggerFactory.getLogger(EtcdSurvey.class);
+
+  /** Such a URL leads elsewhere from the host of the next leader, unless all run on one host. */
+  private static final Predicate<String> LOOPBACK =
+      Pattern.compile("://(localhost|127[.\\d]+|0\\.0\\.0\\.0|\\[::1?])(:|/|$)").asPredicate();
 
   static EtcdSurvey take(EtcdClient etcd, long clusterId) throws IOException, InterruptedException {
     try {
       List<String> endpoints = etcd.endpoints();
       var answers = new LinkedHashMap<>(ask(etcd, clusterId, endpoints));
       if (answers.values().stream().anyMatch(EtcdClient.MemberStatus::proxied)) {
-        return new EtcdSurvey(List.of(), answers);
+        return new EtcdSurvey(endpoints, List.of(), answers);
       }
       List<EtcdClient.Member> members = etcd.members();
       // The credentials must not travel in plain text if the user has named only encrypted
@@ -36,7 +45,7 @@ record EtcdSurvey(List<EtcdClient.Member> members, Map<String, EtcdClient.Member
               urls(members).stream()
                   .filter(url -> !endpoints.contains(url) && (mayBePlain || isEncrypted(url)))
                   .toList()));
-      return new EtcdSurvey(members, answers);
+      return new EtcdSurvey(endpoints, members, answers);
     } finally {
       etcd.hangUp();
     }
@@ -98,6 +107,7 @@ record EtcdSurvey(List<EtcdClient.Member> members, Map<String, EtcdClient.Member
    */
   Optional<String> addressOf(EtcdClient.Member member, EtcdFindings.Addresses earlier) {
     return member.clientUrls().stream()
+        .filter(url -> !LOOPBACK.test(url) || endpoints.stream().allMatch(LOOPBACK))
         .filter(url -> members.stream().filter(it -> it.clientUrls().contains(url)).count() == 1)
         .filter(
             url ->
