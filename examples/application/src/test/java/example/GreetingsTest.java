@@ -23,7 +23,7 @@ class GreetingsTest {
   private final Checker<?, Input, Output> checker = new Checker<>(new Register());
 
   @Test
-  void whatNobodyAnsweredIsNotDone() throws IOException {
+  void anUnansweredGreetingIsNotDone() throws IOException {
     int port;
     try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = socket.getLocalPort();

@@ -121,58 +121,19 @@ public record RaftClusterStatus(
   }
 
   public RaftClusterStatus withMembers(List<MemberStatus> others) {
-    return new RaftClusterStatus(
-        observedGeneration,
-        phase,
-        mode,
-        clusterId,
-        leader,
-        term,
-        replicas,
-        readyReplicas,
-        readyReadReplicas,
-        selector,
-        currentReconfigStep,
-        jointState,
-        configurationIndex,
-        lastReconfigAt,
-        lastReconfigEndedAt,
-        dataMiB,
-        failureTolerance,
-        storageSize,
-        others,
-        violations,
-        standby,
-        conditions);
+    return with(observedGeneration, others, conditions);
   }
 
   public RaftClusterStatus withConditions(List<Condition> others) {
-    return new RaftClusterStatus(
-        observedGeneration,
-        phase,
-        mode,
-        clusterId,
-        leader,
-        term,
-        replicas,
-        readyReplicas,
-        readyReadReplicas,
-        selector,
-        currentReconfigStep,
-        jointState,
-        configurationIndex,
-        lastReconfigAt,
-        lastReconfigEndedAt,
-        dataMiB,
-        failureTolerance,
-        storageSize,
-        members,
-        violations,
-        standby,
-        others);
+    return with(observedGeneration, members, others);
   }
 
   public RaftClusterStatus withObservedGeneration(long generation) {
+    return with(generation, members, conditions);
+  }
+
+  private RaftClusterStatus with(
+      long generation, List<MemberStatus> members, List<Condition> conditions) {
     return new RaftClusterStatus(
         generation,
         phase,

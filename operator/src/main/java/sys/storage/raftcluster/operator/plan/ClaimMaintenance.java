@@ -45,7 +45,7 @@ public final class ClaimMaintenance {
    * Frees the claim's name for a successor, so {@code retainStorage} can keep only the volume.
    * Returns empty if that volume is unknown.
    */
-  static Optional<Action> giveUp(Situation situation, ObservedClaim claim, String why) {
+  static Optional<Action> discardClaim(Situation situation, ObservedClaim claim, String why) {
     if (!situation.desired().retainStorage() || claim.lost()) {
       return Optional.of(new Action.DeleteClaim(claim.name(), claim.uid(), why));
     }

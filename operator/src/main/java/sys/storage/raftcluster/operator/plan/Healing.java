@@ -170,7 +170,7 @@ public final class Healing {
   }
 
   private static Decision deleteClaim(Situation situation, ObservedClaim claim, String cause) {
-    return ClaimMaintenance.giveUp(situation, claim, cause)
+    return ClaimMaintenance.discardClaim(situation, claim, cause)
         .<Decision>map(Decision.Proceed::new)
         .orElseGet(() -> new Decision.Wait("healing cannot find the volume to retain"));
   }

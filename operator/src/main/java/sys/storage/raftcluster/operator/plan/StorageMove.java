@@ -189,7 +189,7 @@ final class StorageMove {
                 leads.test(claim)
                     ? MemberReplacement.handOver(situation, leader)
                     : Optional.empty())
-        .orElseGet(() -> giveUp(situation, claim));
+        .orElseGet(() -> discardClaim(situation, claim));
   }
 
   /**
@@ -207,9 +207,9 @@ final class StorageMove {
                         .formatted(voter.name())));
   }
 
-  private static Action giveUp(Situation situation, ObservedClaim claim) {
+  private static Action discardClaim(Situation situation, ObservedClaim claim) {
     String why = "its member moves to a volume with " + situation.desired().volume().text();
-    return ClaimMaintenance.giveUp(situation, claim, why)
+    return ClaimMaintenance.discardClaim(situation, claim, why)
         .orElseGet(
             () ->
                 refused(

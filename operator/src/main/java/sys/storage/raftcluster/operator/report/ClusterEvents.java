@@ -28,7 +28,7 @@ public final class ClusterEvents {
    * can be written only in the next pass.
    */
   public static List<ClusterEvent> ofAnnotation(ReportInputs it) {
-    return deed(it).stream().toList();
+    return actionEvent(it).stream().toList();
   }
 
   /**
@@ -45,8 +45,8 @@ public final class ClusterEvents {
   public static List<ClusterEvent> of(ReportInputs it, RaftClusterStatus after) {
     var notices = new ArrayList<ClusterEvent>();
     step(it).ifPresent(notices::add);
-    deed(it).ifPresent(notices::add);
-    trouble(it.before(), after).ifPresent(notices::add);
+    actionEvent(it).ifPresent(notices::add);
+    degradedEvent(it.before(), after).ifPresent(notices::add);
     FaultTolerance.warning(it.before(), after).ifPresent(notices::add);
     TlsCondition.event(it.before(), after).ifPresent(notices::add);
     unsafe(it.before(), after).ifPresent(notices::add);
@@ -110,7 +110,7 @@ public final class ClusterEvents {
         .map(violation -> ClusterEvent.warning(HealthReason.VIOLATION, violation));
   }
 
-  private static Optional<ClusterEvent> deed(ReportInputs it) {
+  private static Optional<ClusterEvent> actionEvent(ReportInputs it) {
     if (!(it.outcome() instanceof Outcome.Done(boolean complete)) || !complete) {
       return Optional.empty();
     }
@@ -171,7 +171,8 @@ public final class ClusterEvents {
     };
   }
 
-  private static Optional<ClusterEvent> trouble(RaftClusterStatus before, RaftClusterStatus after) {
+  private static Optional<ClusterEvent> degradedEvent(
+      RaftClusterStatus before, RaftClusterStatus after) {
     return degraded(after)
         .filter(
             now ->

@@ -31,7 +31,7 @@ class ScheduleTest {
   }
 
   @Test
-  void whatIsNoScheduleIsNamedWithOneThatIs() {
+  void anInvalidScheduleIsRefusedWithAnExample() {
     assertThatThrownBy(() -> schedule("at night", "UTC"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith(

@@ -38,7 +38,7 @@ class KubeClientsTest {
   }
 
   @Test
-  void whatIsNotAKeyIsLeftToTheClientToRefuse() {
+  void anInvalidKeyIsLeftToTheClientToRefuse() {
     assertThat(KubeClients.isEllipticCurve("")).isFalse();
     assertThat(KubeClients.isEllipticCurve("not a key !")).isFalse();
   }

@@ -64,7 +64,7 @@ class BackupObstaclesTest {
 
   @ParameterizedTest
   @EnumSource(names = {"CPU_QUOTA", "LIMIT_RANGE", "SIDECARS", "OLD_ROLES"})
-  void whatTheMembersLiveWithStopsNoPod(BackupObstacle obstacle) {
+  void aProblemThatMembersTolerateStopsNoPod(BackupObstacle obstacle) {
     world.obstacles.add(obstacle);
     world.store.remove(PODS, "demo-archive");
     world.step(Duration.ofDays(1));

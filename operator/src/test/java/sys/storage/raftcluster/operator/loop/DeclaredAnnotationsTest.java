@@ -37,7 +37,7 @@ class DeclaredAnnotationsTest {
     "terraform-provider-helm, Update",
     "x, Apply"
   })
-  void whatAChartSaysIsDeclared(String manager, String operation) {
+  void aChartsAnnotationCountsAsDeclared(String manager, String operation) {
     assertThat(
             DeclaredAnnotations.isDeclared(
                 writtenBy(manager, operation, HELM, REPLACE_MEMBER), REPLACE_MEMBER))
@@ -45,7 +45,7 @@ class DeclaredAnnotationsTest {
   }
 
   @Test
-  void whatAPersonAddsToAnObjectOfAChartIsNot() {
+  void anAnnotationAddedByHandDoesNotCountAsDeclared() {
     ObjectMeta metadata = writtenBy("helm-controller", "Update", HELM);
     metadata
         .getManagedFields()

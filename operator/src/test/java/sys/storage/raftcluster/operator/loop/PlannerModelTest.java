@@ -159,7 +159,7 @@ class PlannerModelTest {
 
   /** A member that does not know that it was removed would found a second cluster. */
   @Example
-  void whoWasRemovedUnheardDoesNotGoOnAlone() {
+  void aMemberThatMissedItsRemovalDoesNotGoOnAlone() {
     new Sequence()
         .play(
             List.of(

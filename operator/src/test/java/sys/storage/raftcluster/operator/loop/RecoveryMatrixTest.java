@@ -75,7 +75,7 @@ class RecoveryMatrixTest {
   }
 
   @Test
-  void whatMayBeLostIsSaid() {
+  void thePossibleLossIsReported() {
     Run run = oneIsLeft();
     World world = run.world;
     assertThat(world.status().conditions())

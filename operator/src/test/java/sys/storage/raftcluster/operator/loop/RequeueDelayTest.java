@@ -17,7 +17,7 @@ final class RequeueDelayTest {
 
   @ParameterizedTest
   @CsvSource({"PT-5S, 250", "PT0S, 250", "PT4S, 250", "PT16S, 1000", "PT32S, 2000", "PT24H, 2000"})
-  void whoWaitsForLongLooksLessOften(Duration underWay, long millis) {
+  void aLongWaitIsCheckedLessOften(Duration underWay, long millis) {
     assertThat(RequeueDelay.after(WAIT, new Outcome.Pending(), underWay)).hasMillis(millis);
     assertThat(RequeueDelay.after(WAIT, new Outcome.Done(true), underWay)).hasMillis(20);
   }

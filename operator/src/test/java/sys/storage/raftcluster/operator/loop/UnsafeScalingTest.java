@@ -123,7 +123,7 @@ class UnsafeScalingTest {
   }
 
   @Test
-  void whatTheNodesSawBrokenIsShownAndWarnedOfOnce() {
+  void violationsAreShownAndWarnedOfOnce() {
     Run run = threeVoters(SafetyMode.UNSAFE_NO_JOINT);
     run.world.violates(1, "conflicting commit: at 7");
     run.pass();

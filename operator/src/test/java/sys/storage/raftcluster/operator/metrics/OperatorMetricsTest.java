@@ -29,7 +29,7 @@ class OperatorMetricsTest {
   private static final Pattern METRIC = Pattern.compile("\\braftcluster_operator_[a-z_]+");
 
   @Test
-  void whatIsAskedForIsThere() throws IOException {
+  void theRequiredMetricsExist() throws IOException {
     var metrics = new OperatorMetrics();
     metrics.record(
         new PassResult(

@@ -127,7 +127,7 @@ final class PlannerMutants {
             "healing deletes a volume although storage is to be retained",
             "The user has asked to keep every disk.",
             killedBy("RetainedClaimsStay"),
-            in("plan.ClaimMaintenance", new CallGives("giveUp", "retainStorage", false))));
+            in("plan.ClaimMaintenance", new CallGives("discardClaim", "retainStorage", false))));
   }
 
   /** The mutants that a change of the members' memory reveals. */

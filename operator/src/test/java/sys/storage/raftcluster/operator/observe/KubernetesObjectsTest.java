@@ -155,7 +155,7 @@ class KubernetesObjectsTest {
   }
 
   @Test
-  void whatBelongsToAFormerResourceOfTheSameNameIsToldApart() {
+  void objectsOfAFormerResourceOfTheSameNameAreToldApart() {
     assertThat(former(Map.of(ManagedObject.STATEFUL_SET, statefulSet("a")), ownedBy("set-of-a")))
         .isEmpty();
     assertThat(former(Map.of(ManagedObject.STATEFUL_SET, statefulSet("b")), claim().build()))
@@ -274,7 +274,7 @@ class KubernetesObjectsTest {
   }
 
   @Test
-  void whatOthersAddToASelectorIsNoticedWhateverItsValue() {
+  void anAdditionToASelectorIsNoticedWhateverItsValue() {
     Service service = clientService();
     var selector = new HashMap<>(service.getSpec().getSelector());
     selector.put("team", "");

@@ -107,7 +107,7 @@ class QuorumArithmeticTest {
   }
 
   @Property(tries = 3_000)
-  void whatMayRestartLeavesAMajority(
+  void anAllowedRestartLeavesAMajority(
       @ForAll @IntRange(min = 3, max = 9) int size,
       @ForAll @IntRange(max = 511) int healthyBits,
       @ForAll @IntRange(max = 8) int candidate) {

@@ -156,7 +156,7 @@ class QuorumLossRecoveryTest {
   }
 
   @Test
-  void whoIsReadyKnowsALeaderWhoeverElseIsGone() {
+  void aReadyMemberKnowsALeaderEvenIfOthersAreGone() {
     // The others may have removed demo-1 unheard, and demo-0 may be all that the cluster needs.
     var five = oneIsLeft().voters(0, 1, 2, 3, 4).wanted(5).statefulSetOf(5);
     assertThat(five.forces(BOUND).plan()).isInstanceOf(Action.ForceNewCluster.class);
@@ -176,7 +176,7 @@ class QuorumLossRecoveryTest {
   }
 
   @Test
-  void whoWentOnAloneDoesNotCountForTheFormerCluster() {
+  void aRecoveredMemberDoesNotCountForTheFormerCluster() {
     annotates(oneIsGone().wentOnAlone(1, NEW).forces(REQUEST), Optional.of(BOUND));
   }
 

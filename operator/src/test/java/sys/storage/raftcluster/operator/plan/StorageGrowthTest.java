@@ -38,7 +38,7 @@ class StorageGrowthTest {
   }
 
   @Test
-  void whatWasRefusedIsTriedAgainWhenNothingElseIsToBeDone() {
+  void refusedGrowthIsRetriedWhenTheOperatorIsIdle() {
     assertThat(new Scene().smallClaim(1).growthWasRefused().plan()).isEqualTo(GROW_1);
     assertThat(new Scene().smallClaim(1).growthWasRefused().wanted(5).plan())
         .isEqualTo(new Action.Scale(3, 5));

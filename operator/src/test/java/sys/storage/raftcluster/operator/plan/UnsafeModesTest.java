@@ -123,7 +123,7 @@ class UnsafeModesTest {
   }
 
   @Test
-  void whoHasTheListIsNotTakenForAMemberOfThePast() {
+  void aMemberWithTheListIsNotTakenForAFormerOne() {
     assertThat(early().goesBy(3, 0, 1, 2, 3, 4).goesBy(4, 0, 1, 2, 3, 4).plan())
         .as("no claim is deleted, nobody is told to leave")
         .isEqualTo(impose(1, FIVE, false));
@@ -149,7 +149,7 @@ class UnsafeModesTest {
   }
 
   @Test
-  void whoStillHoldsAJointConfigurationGetsTheListAsWell() {
+  void aMemberInAJointConfigurationGetsTheListToo() {
     assertThat(
             new Scene()
                 .mode(SafetyMode.UNSAFE_EARLY_VOTE)
@@ -179,7 +179,7 @@ class UnsafeModesTest {
   }
 
   @Test
-  void whoIsToLeaveGetsTheListAsWell() {
+  void aLeavingMemberGetsTheListToo() {
     Scene scene = fiveToThree();
     assertThat(scene.plan()).isEqualTo(impose(1, members(0, 1, 2), true));
     scene.voters(0, 1, 2).goesBy(1, 0, 1, 2).goesBy(2, 0, 1, 2).goesBy(3, 0, 1, 2, 3, 4);

@@ -153,7 +153,7 @@ class TlsSecretContentsTest {
   }
 
   @Test
-  void whatOthersAlterIsRepairedAndNeverQuoted() {
+  void anAlteredSecretIsRepairedAndNeverQuoted() {
     MemberKeyMaterial files = settle(SELF_SIGNED, NOW);
     Secret whole = objects.members().orElseThrow();
     put(

@@ -108,7 +108,7 @@ class AdminSecretContentsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "short", "two words of many letters", "ä-not-of-a-header-0123"})
-  void whatCannotBeASecretIsReplaced(String spoiled) {
+  void anInvalidSecretIsReplaced(String spoiled) {
     Secret first = at(Duration.ZERO, Optional.empty());
     Secret edited = with(first, AdminSecretContents.CURRENT, spoiled.getBytes(UTF_8));
     assertThat(current(at(Duration.ofMinutes(1), Optional.of(edited)))).hasSize(43);

@@ -161,7 +161,7 @@ class DesiredObjectsTest {
   }
 
   @Test
-  void whatSomebodyAlteredIsFound() {
+  void anAlteredObjectIsFound() {
     var found = (StatefulSet) build(ManagedObject.STATEFUL_SET, 3, 0);
     found.getSpec().getTemplate().getSpec().getContainers().getFirst().setImage("other");
     assertThat(Drift.between(build(ManagedObject.STATEFUL_SET, 3, 0), found))
@@ -169,7 +169,7 @@ class DesiredObjectsTest {
   }
 
   @Test
-  void whatTheApiServerAddsIsTheirs() {
+  void fieldsThatTheApiServerAddsAreLeftAlone() {
     var found = (Service) build(ManagedObject.CLIENT_SERVICE, 3, 0);
     found.getSpec().setClusterIP("10.96.0.7");
     found.getSpec().setIpFamilyPolicy("SingleStack");

@@ -47,7 +47,7 @@ class JvmMemoryBudgetTest {
   }
 
   @Test
-  void whatTheUserSetsReachesTheJvmOfTheImage() {
+  void theUsersOptionsReachTheJvmOfTheImage() {
     assertThat(environment(new ResourceRequirements(), List.of(variable("RAFT_HEAP", "300m"))))
         .containsExactlyInAnyOrderEntriesOf(
             Map.of("RAFT_HEAP", "300m", "JDK_JAVA_OPTIONS", "@/app/jvm.options -Xmx$(RAFT_HEAP)"));
@@ -67,7 +67,7 @@ class JvmMemoryBudgetTest {
   }
 
   @Test
-  void whatTheUserSetsIsSetOnce() {
+  void aUsersSettingAppearsOnce() {
     List<EnvVar> users =
         List.of(variable("RAFT_HEAP", "300m"), variable("JDK_JAVA_OPTIONS", "-Xmx1g"));
     assertThat(environment(limited("1Gi"), users))

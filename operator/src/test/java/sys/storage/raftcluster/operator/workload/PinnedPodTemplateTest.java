@@ -62,7 +62,7 @@ class PinnedPodTemplateTest {
   }
 
   @Test
-  void whatOthersAlterIsPutBackToTheTemplateInUse() {
+  void anAlteredTemplateIsResetToTheOneInUse() {
     StatefulSet taken = write(cluster(1, "local/pause:1"), earlier);
     StatefulSet altered = yaml.clone(taken);
     node(altered).setImage("stolen");
@@ -70,7 +70,7 @@ class PinnedPodTemplateTest {
   }
 
   @Test
-  void whatOthersHaveAlteredWhileNoOperatorWasThereIsMadeAnew() {
+  void aTemplateAlteredWhileNoOperatorRanIsRebuilt() {
     node(earlier).setImage("stolen");
     String fields = yaml.asJson(earlier.getMetadata().getManagedFields().getFirst());
     earlier

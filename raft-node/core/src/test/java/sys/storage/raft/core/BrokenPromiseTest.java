@@ -54,7 +54,7 @@ class BrokenPromiseTest {
   }
 
   @Test
-  void whatWasExecutedIsNotExecutedAgain() {
+  void anExecutedEntryIsNotExecutedAgain() {
     CoreDriver core = executed(SafetyMode.UNSAFE_NO_JOINT);
     core.receive(core.append(C, 2, 2, 1, 2, command(3, 2), command(4, 2)));
     core.sync();
@@ -77,7 +77,7 @@ class BrokenPromiseTest {
 
   /** Seed 5976 of the simulation in the mode unsafe-identity-reuse. */
   @Test
-  void whatIsNoMoreCommittedIsReplicatedAgainAlthoughItHasLeftMemory() {
+  void anEntryThatIsNoLongerCommittedIsReplicatedAgainFromDisk() {
     CoreDriver core = member(SafetyMode.UNSAFE_IDENTITY_REUSE);
     byte[] large = new byte[(int) CoreDriver.OPTIONS.maxLogMemoryBytes() + 1];
     var released = Entry.create(2, 1, 0, Entry.Kind.COMMAND, large);

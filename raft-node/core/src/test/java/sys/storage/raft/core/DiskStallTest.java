@@ -68,7 +68,7 @@ class DiskStallTest {
   }
 
   @Test
-  void whatOthersCommitWhileTheDiskHangsIsBounded() {
+  void commitsWhileTheDiskHangsAreBounded() {
     core.receive(core.accepted(B, 2));
     int taken = 0;
     for (int i = 0; i < 20; i++) {

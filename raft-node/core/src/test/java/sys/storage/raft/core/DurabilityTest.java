@@ -51,7 +51,7 @@ class DurabilityTest {
   }
 
   @Test
-  void whatIsReplacedWithinOneTurnIsNeitherWrittenNorAcknowledged() {
+  void anEntryReplacedWithinOneTurnIsNeitherWrittenNorAcknowledged() {
     Effects effects =
         core.receive(
             core.append(B, 1, 1, 1, 1, command(2, 1), command(3, 1)),

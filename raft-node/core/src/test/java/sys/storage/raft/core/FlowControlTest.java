@@ -102,7 +102,7 @@ class FlowControlTest {
   }
 
   @Test
-  void whatIsHandedOutForExecutionIsBounded() {
+  void theEntriesHandedOutForExecutionAreBounded() {
     core.sync();
     core.receive(core.accepted(B, 2));
     core.step(new Event.Applied(2));

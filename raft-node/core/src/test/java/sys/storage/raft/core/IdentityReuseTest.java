@@ -39,7 +39,7 @@ class IdentityReuseTest {
   }
 
   @Test
-  void whatTheLostDiskHadConfirmedIsReportedAsLost() {
+  void entriesThatTheLostDiskConfirmedAreReportedAsLost() {
     CoreDriver core = CoreDriver.blank(options(SafetyMode.UNSAFE_IDENTITY_REUSE));
     Effects told = core.receive(new Message.Heartbeat(core.from(B, 3), 7, 0));
     assertThat(violations(told))

@@ -336,7 +336,7 @@ class MembershipTest {
   // Removal.
 
   @Test
-  void whoIsLeftOutIsToldUntilItConfirms() {
+  void aRemovedMemberIsToldUntilItConfirms() {
     change(enterJoint(A, B));
     acknowledgeAll(B, C);
     change(COMMIT_NEW);

@@ -10,8 +10,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sys.storage.harness.patience.SpeedLimits;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.node.testing.Http;
@@ -19,6 +21,8 @@ import sys.storage.raft.node.testing.TestCluster;
 
 /** Members to which a Service still sends clients, although they leave or have left. */
 class DepartureTest {
+
+  @AutoClose private final SpeedLimits speed = new SpeedLimits();
 
   @Test
   void aLeaderThatGoesDownAnswersOnAsAFollowerUntilNobodyComes(@TempDir Path directory)
@@ -73,7 +77,8 @@ class DepartureTest {
       for (int i = 0; i < writes; i++) {
         assertThat(Http.put(removed.api().resolve("/kv/k"), "v" + i).statusCode()).isEqualTo(200);
       }
-      assertThat(Duration.between(start, Instant.now())).isLessThan(Duration.ofSeconds(writes));
+      speed.require(
+          "the writes", Duration.between(start, Instant.now()), Duration.ofSeconds(writes));
       assertThat(Http.get(removed.api().resolve("/kv/k"), "X-Raft-No-Forward", "true").statusCode())
           .isEqualTo(503);
     }

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sys.storage.harness.fixtures.MemberLauncher;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.Problem;
@@ -47,7 +48,7 @@ public class ProcessTest {
 
   private final List<RealNode> nodes = new ArrayList<>();
   private final Path root;
-  private RealNode.Ports ports = new RealNode.Ports(1, 2, 3);
+  private MemberLauncher ports = new MemberLauncher(1, 2, 3);
 
   ProcessTest(@TempDir Path root) {
     this.root = root;
@@ -55,7 +56,7 @@ public class ProcessTest {
 
   @BeforeEach
   void choosePorts() throws IOException {
-    ports = RealNode.Ports.free();
+    ports = MemberLauncher.onFreePorts();
   }
 
   @AfterEach
@@ -162,7 +163,7 @@ public class ProcessTest {
 
   @Test
   void aPortThatIsTakenIsNamed() throws Exception {
-    try (var taken = new ServerSocket(ports.admin(), 1, RealNode.address(1))) {
+    try (var taken = new ServerSocket(ports.adminPort(), 1, RealNode.address(1))) {
       assertEnds(
           start(1, "", Map.of()),
           CANNOT_START,

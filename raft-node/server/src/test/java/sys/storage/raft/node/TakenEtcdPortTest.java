@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sys.storage.harness.fixtures.MemberLauncher;
 import sys.storage.raft.client.admin.AdminClient;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.node.settings.NodeSettings;
@@ -66,7 +67,7 @@ class TakenEtcdPortTest {
 
   private static RealNode start(Path root, ServerSocket taken) throws IOException {
     var variables = Map.of("RAFT_ETCD_PORT", Integer.toString(taken.getLocalPort()));
-    return RealNode.start(HOST, root, RealNode.Ports.free(), "", variables);
+    return RealNode.start(HOST, root, MemberLauncher.onFreePorts(), "", variables);
   }
 
   private static void assertReportedUntilFree(ServerSocket taken, URI api, AdminClient admin)

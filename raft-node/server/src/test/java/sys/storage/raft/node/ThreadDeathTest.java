@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sys.storage.harness.fixtures.MemberLauncher;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.node.testing.Http;
@@ -79,7 +80,8 @@ class ThreadDeathTest {
       String thread, String type, String method, Path root) throws Exception {
     String agent = "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.7.1:0";
     try (RealNode node =
-        RealNode.start(1, root, RealNode.Ports.free(), "", Map.of("JAVA_TOOL_OPTIONS", agent))) {
+        RealNode.start(
+            1, root, MemberLauncher.onFreePorts(), "", Map.of("JAVA_TOOL_OPTIONS", agent))) {
       node.awaitListening();
       Member self = ok(node.admin().status(false)).member();
       ok(node.admin().bootstrap(new AdminRequest.Bootstrap(TestCluster.ID, 1, self)));

@@ -21,7 +21,7 @@ class EventuallyTest {
   }
 
   @Test
-  void whatDoesNotComeIsNamedWithTheLastLook() {
+  void aTimeoutNamesTheConditionAndTheLastValue() {
     assertThatThrownBy(() -> await("a leader").atMost(BRIEF).until(() -> "n1", "n2"::equals))
         .isInstanceOf(AssertionError.class)
         .hasMessageMatching("a leader: not within [0-9]+ m?s.*; the last look gave n1");

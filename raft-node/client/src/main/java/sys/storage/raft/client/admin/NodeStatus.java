@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Member;
 
@@ -144,41 +145,6 @@ public record NodeStatus(
         Optional.empty());
   }
 
-  /** Returns this status with the member's problem with the limits of its cgroup. */
-  public NodeStatus withLimitProblem(Optional<String> problem) {
-    return new NodeStatus(
-        member,
-        state,
-        clusterId,
-        role,
-        term,
-        leader,
-        configuration,
-        operatorEpoch,
-        commitIndex,
-        appliedIndex,
-        durableIndex,
-        lastIndex,
-        lastTerm,
-        snapshotIndex,
-        revision,
-        peers,
-        mode,
-        violations,
-        featureLevel,
-        full,
-        tls,
-        copy,
-        standby,
-        archive,
-        portProblem,
-        fileProblem,
-        problem,
-        transfers,
-        stateBytes,
-        auth);
-  }
-
   /**
    * Creates the status of a member that has no problem with its ports or files.
    *
@@ -239,41 +205,6 @@ public record NodeStatus(
         Optional.empty());
   }
 
-  /** Returns this status with the member's problems with its ports and files. */
-  public NodeStatus withProblems(Optional<String> portProblem, Optional<String> fileProblem) {
-    return new NodeStatus(
-        member,
-        state,
-        clusterId,
-        role,
-        term,
-        leader,
-        configuration,
-        operatorEpoch,
-        commitIndex,
-        appliedIndex,
-        durableIndex,
-        lastIndex,
-        lastTerm,
-        snapshotIndex,
-        revision,
-        peers,
-        mode,
-        violations,
-        featureLevel,
-        full,
-        tls,
-        copy,
-        standby,
-        archive,
-        portProblem,
-        fileProblem,
-        limitProblem,
-        transfers,
-        stateBytes,
-        auth);
-  }
-
   /**
    * Creates the status of a member from which no log archiver has read.
    *
@@ -331,41 +262,6 @@ public record NodeStatus(
         Optional.empty());
   }
 
-  /** Returns this status with the progress that a log archiver has reported. */
-  public NodeStatus with(Archive progress) {
-    return new NodeStatus(
-        member,
-        state,
-        clusterId,
-        role,
-        term,
-        leader,
-        configuration,
-        operatorEpoch,
-        commitIndex,
-        appliedIndex,
-        durableIndex,
-        lastIndex,
-        lastTerm,
-        snapshotIndex,
-        revision,
-        peers,
-        mode,
-        violations,
-        featureLevel,
-        full,
-        tls,
-        copy,
-        standby,
-        Optional.of(progress),
-        portProblem,
-        fileProblem,
-        limitProblem,
-        transfers,
-        stateBytes,
-        auth);
-  }
-
   /**
    * Creates the status of a member whose cluster has never been a standby or had one.
    *
@@ -419,41 +315,6 @@ public record NodeStatus(
         tls,
         copy,
         Optional.empty());
-  }
-
-  /** Returns this status with the cluster's role as a primary or a standby. */
-  public NodeStatus with(StandbyStatus status) {
-    return new NodeStatus(
-        member,
-        state,
-        clusterId,
-        role,
-        term,
-        leader,
-        configuration,
-        operatorEpoch,
-        commitIndex,
-        appliedIndex,
-        durableIndex,
-        lastIndex,
-        lastTerm,
-        snapshotIndex,
-        revision,
-        peers,
-        mode,
-        violations,
-        featureLevel,
-        full,
-        tls,
-        copy,
-        Optional.of(status).filter(it -> !it.equals(StandbyStatus.ORDINARY)),
-        archive,
-        portProblem,
-        fileProblem,
-        limitProblem,
-        transfers,
-        stateBytes,
-        auth);
   }
 
   /**
@@ -559,109 +420,102 @@ public record NodeStatus(
         Optional.empty());
   }
 
+  /** Returns this status with the member's problem with the limits of its cgroup. */
+  public NodeStatus withLimitProblem(Optional<String> problem) {
+    return changed(it -> it.limitProblem = problem);
+  }
+
+  /** Returns this status with the member's problems with its ports and files. */
+  public NodeStatus withProblems(Optional<String> portProblem, Optional<String> fileProblem) {
+    return changed(
+        it -> {
+          it.portProblem = portProblem;
+          it.fileProblem = fileProblem;
+        });
+  }
+
+  /** Returns this status with the progress that a log archiver has reported. */
+  public NodeStatus with(Archive progress) {
+    return changed(it -> it.archive = Optional.of(progress));
+  }
+
+  /** Returns this status with the cluster's role as a primary or a standby. */
+  public NodeStatus with(StandbyStatus status) {
+    return changed(
+        it ->
+            it.standby =
+                status.equals(StandbyStatus.ORDINARY) ? Optional.empty() : Optional.of(status));
+  }
+
   /** Returns this status with the snapshots that the member is sending. */
   public NodeStatus withTransfers(List<TransferStatus> sent) {
-    return new NodeStatus(
-        member,
-        state,
-        clusterId,
-        role,
-        term,
-        leader,
-        configuration,
-        operatorEpoch,
-        commitIndex,
-        appliedIndex,
-        durableIndex,
-        lastIndex,
-        lastTerm,
-        snapshotIndex,
-        revision,
-        peers,
-        mode,
-        violations,
-        featureLevel,
-        full,
-        tls,
-        copy,
-        standby,
-        archive,
-        portProblem,
-        fileProblem,
-        limitProblem,
-        sent.isEmpty() ? Optional.empty() : Optional.of(List.copyOf(sent)),
-        stateBytes,
-        auth);
+    return changed(
+        it -> it.transfers = sent.isEmpty() ? Optional.empty() : Optional.of(List.copyOf(sent)));
   }
 
   /** Returns this status with the memory that the data takes. */
   public NodeStatus withStateBytes(long bytes) {
-    return new NodeStatus(
-        member,
-        state,
-        clusterId,
-        role,
-        term,
-        leader,
-        configuration,
-        operatorEpoch,
-        commitIndex,
-        appliedIndex,
-        durableIndex,
-        lastIndex,
-        lastTerm,
-        snapshotIndex,
-        revision,
-        peers,
-        mode,
-        violations,
-        featureLevel,
-        full,
-        tls,
-        copy,
-        standby,
-        archive,
-        portProblem,
-        fileProblem,
-        limitProblem,
-        transfers,
-        Optional.of(bytes),
-        auth);
+    return changed(it -> it.stateBytes = Optional.of(bytes));
   }
 
   /** Returns this status with the state of authentication. */
   public NodeStatus withAuth(Optional<Auth> other) {
-    return new NodeStatus(
-        member,
-        state,
-        clusterId,
-        role,
-        term,
-        leader,
-        configuration,
-        operatorEpoch,
-        commitIndex,
-        appliedIndex,
-        durableIndex,
-        lastIndex,
-        lastTerm,
-        snapshotIndex,
-        revision,
-        peers,
-        mode,
-        violations,
-        featureLevel,
-        full,
-        tls,
-        copy,
-        standby,
-        archive,
-        portProblem,
-        fileProblem,
-        limitProblem,
-        transfers,
-        stateBytes,
-        other);
+    return changed(it -> it.auth = other);
+  }
+
+  private NodeStatus changed(Consumer<Builder> change) {
+    var builder = new Builder();
+    change.accept(builder);
+    return builder.build();
+  }
+
+  /**
+   * Holds the components that are set after the construction, so that a new one needs no further
+   * copy of the whole list.
+   */
+  private final class Builder {
+    private Optional<StandbyStatus> standby = standby();
+    private Optional<Archive> archive = archive();
+    private Optional<String> portProblem = portProblem();
+    private Optional<String> fileProblem = fileProblem();
+    private Optional<String> limitProblem = limitProblem();
+    private Optional<List<TransferStatus>> transfers = transfers();
+    private Optional<Long> stateBytes = stateBytes();
+    private Optional<Auth> auth = auth();
+
+    NodeStatus build() {
+      return new NodeStatus(
+          member,
+          state,
+          clusterId,
+          role,
+          term,
+          leader,
+          configuration,
+          operatorEpoch,
+          commitIndex,
+          appliedIndex,
+          durableIndex,
+          lastIndex,
+          lastTerm,
+          snapshotIndex,
+          revision,
+          peers,
+          mode,
+          violations,
+          featureLevel,
+          full,
+          tls,
+          copy,
+          standby,
+          archive,
+          portProblem,
+          fileProblem,
+          limitProblem,
+          transfers,
+          stateBytes,
+          auth);
+    }
   }
 
   /** Returns the snapshot that this leader is sending to a member, if any. */

@@ -188,7 +188,7 @@ class AdminClientTest {
   }
 
   @Test
-  void whatItIsMadeOfIsChecked() {
+  void theConstructorChecksItsArguments() {
     for (String base : new String[] {"", "localhost:9090", "http:/x", "mailto:x"}) {
       assertThatThrownBy(() -> client(URI.create(base), PATIENCE))
           .isInstanceOf(IllegalArgumentException.class)

@@ -101,7 +101,7 @@ class AsyncKvClientTest {
   }
 
   @Test
-  void whoAsksForMoreThanTheLimitWaits() throws InterruptedException {
+  void aCallerBeyondTheLimitWaits() throws InterruptedException {
     try (var async = new AsyncKvClient(client, 2)) {
       var first = async.put("a", VALUE);
       var second = async.put("b", VALUE);

@@ -167,7 +167,7 @@ class KvClientStreamTest {
   }
 
   @Test
-  void whatAStreamCannotCarryGoesByHttp() {
+  void aRequestThatAStreamCannotCarryGoesByHttp() {
     node.thenStream(stream(echo())).then(HTTP);
     try (KvClient client = client(node.uri())) {
       client.put("k", VALUE, new Condition.Absent());

@@ -261,7 +261,7 @@ class KvClientTest {
   }
 
   @Test
-  void whatWasForwardedOnceIsForwardedAtOnceTheNextTime() throws IOException {
+  void afterOneForwardedRequestTheNextIsForwardedAtOnce() throws IOException {
     node.then(problem(421, "not-leader", ",\"leader\":\"" + UnreliableServer.nobody() + "\""))
         .then(json(200, WRITTEN))
         .then(json(200, WRITTEN));

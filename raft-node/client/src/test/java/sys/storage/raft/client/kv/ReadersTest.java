@@ -36,7 +36,7 @@ class ReadersTest {
   }
 
   @Test
-  void whoFailsIsAskedLastForAWhile() {
+  void aFailedMemberIsAskedLastForAWhile() {
     Readers readers = readers(new ReadPreference.Any());
     readers.failed(B);
     assertThat(IntStream.range(0, 6).mapToObj(_ -> readers.inOrder()))

@@ -187,7 +187,7 @@ class StreamClientTest {
   }
 
   @Test
-  void whatWaitsIsCutIntoFramesThatANodeTakes() throws Exception {
+  void waitingRequestsAreCutIntoFramesThatAMemberAccepts() throws Exception {
     int askers = 40;
     var reads = new CountDownLatch(1);
     var frameBytes = new CopyOnWriteArrayList<Integer>();
@@ -228,7 +228,7 @@ class StreamClientTest {
   }
 
   @Test
-  void whatFollowsFromTheRepliesOfAFrameGoesTogether() throws Exception {
+  void requestsCausedByOneFrameAreSentTogether() throws Exception {
     int askers = 20;
     Script together =
         stream -> {

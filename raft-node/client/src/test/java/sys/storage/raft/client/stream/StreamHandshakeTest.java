@@ -34,7 +34,7 @@ class StreamHandshakeTest {
 
   @ParameterizedTest
   @ValueSource(ints = {200, 302, 404, 426, 503})
-  void whatHasNoStreamSaysSoInTheHandshake(int status) {
+  void aServerWithoutStreamsSaysSoInTheHandshake(int status) {
     node.server().thenStream(json(status, "{}"));
 
     assertThatThrownBy(() -> node.open(node.server().uri(), PATIENCE))

@@ -229,8 +229,8 @@ public final class LocalDisk implements Disk {
       openFiles.computeIfPresent(path, (_, count) -> count == 1 ? null : count - 1);
     }
 
-    private IOException failed(String deed, IOException cause) {
-      return new IOException("%s %s: %s".formatted(deed, path, cause), cause);
+    private IOException failed(String operation, IOException cause) {
+      return new IOException("%s %s: %s".formatted(operation, path, cause), cause);
     }
 
     @Override

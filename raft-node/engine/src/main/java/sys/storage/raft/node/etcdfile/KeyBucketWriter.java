@@ -42,14 +42,14 @@ final class KeyBucketWriter {
    * The unit of both sorts. Its encoding sorts by revision and sequence.
    *
    * @param sequence the order of arrival
-   * @param at the position of etcd's record in the scratch file
+   * @param position the position of etcd's record in the scratch file
    */
-  private record Item(long revision, long sequence, byte kind, long at, int length) {
+  private record Item(long revision, long sequence, byte kind, long position, int length) {
     private static final int BYTES = 3 * Long.BYTES + 1 + Integer.BYTES;
 
     private byte[] encode() {
       ByteBuffer out = ByteBuffer.allocate(BYTES);
-      out.putLong(revision).putLong(sequence).put(kind).putLong(at).putInt(length);
+      out.putLong(revision).putLong(sequence).put(kind).putLong(position).putInt(length);
       return out.array();
     }
 
@@ -93,11 +93,11 @@ final class KeyBucketWriter {
     if (change.before().isPresent()) {
       add(change.before().get());
     }
-    long at = EtcdRevisions.toEtcd(change.revision());
+    long etcdRevision = EtcdRevisions.toEtcd(change.revision());
     if (change.deletion()) {
-      addTombstone(at, ByteString.copyFrom(change.key().bytes()));
+      addTombstone(etcdRevision, ByteString.copyFrom(change.key().bytes()));
     } else {
-      byKey.add(store(at, PUT, new byte[0]).encodeAfter(change.key()));
+      byKey.add(store(etcdRevision, PUT, new byte[0]).encodeAfter(change.key()));
     }
   }
 
@@ -111,15 +111,15 @@ final class KeyBucketWriter {
     }
   }
 
-  private void addTombstone(long at, ByteString key) throws IOException {
+  private void addTombstone(long etcdRevision, ByteString key) throws IOException {
     var record = sys.storage.raft.etcd.api.KeyValue.newBuilder().setKey(key).build();
-    byWrite.add(store(at, TOMBSTONE, record.toByteArray()).encode());
+    byWrite.add(store(etcdRevision, TOMBSTONE, record.toByteArray()).encode());
   }
 
-  private Item store(long at, byte kind, byte[] record) throws IOException {
-    var item = new Item(at, sequence++, kind, scratch.size(), record.length);
+  private Item store(long etcdRevision, byte kind, byte[] record) throws IOException {
+    var item = new Item(etcdRevision, sequence++, kind, scratch.size(), record.length);
     scratch.append(record);
-    newestItem = Math.max(newestItem, at);
+    newestItem = Math.max(newestItem, etcdRevision);
     return item;
   }
 
@@ -170,7 +170,8 @@ final class KeyBucketWriter {
         put = Optional.of(item);
       } else if (item.kind == VERSION && put.isPresent() && put.get().revision == item.revision) {
         byWrite.add(
-            new Item(item.revision, put.get().sequence, VERSION, item.at, item.length).encode());
+            new Item(item.revision, put.get().sequence, VERSION, item.position, item.length)
+                .encode());
         put = Optional.empty();
       } else {
         throw contradiction(put.orElse(item));
@@ -200,7 +201,7 @@ final class KeyBucketWriter {
       byte[] name = name(current, subRevision);
       bucket.put(
           item.kind == TOMBSTONE ? Bytes.concat(name, new byte[] {'t'}) : name,
-          scratch.read(item.at, item.length));
+          scratch.read(item.position, item.length));
       progress.at("writing the keys", ++done, byWrite.size());
     }
   }

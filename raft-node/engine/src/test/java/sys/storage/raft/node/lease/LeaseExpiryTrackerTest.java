@@ -158,7 +158,7 @@ class LeaseExpiryTrackerTest {
   }
 
   @Test
-  void whatWasOverInAnEarlierTermCanBeRenewed() {
+  void aLeaseThatWasDueInAnEarlierTermCanBeRenewed() {
     granted.put(7L, 5L);
     pass(5 * SECOND);
     assertThat(look(TERM)).containsExactly(7L);

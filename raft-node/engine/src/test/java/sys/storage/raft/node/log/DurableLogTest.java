@@ -28,7 +28,7 @@ final class DurableLogTest {
   private final MemoryDisk disk = new MemoryDisk();
 
   @Test
-  void whatIsWrittenIsReadBack() throws IOException {
+  void writtenEntriesAreReadBack() throws IOException {
     DurableLog log = LogDriver.create(disk);
     List<Entry> entries = entries(1, 1, 20, 300);
     log.write(List.of(append(entries.subList(0, 7)), append(entries.subList(7, 8))));

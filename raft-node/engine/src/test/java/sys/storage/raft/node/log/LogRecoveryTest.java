@@ -97,7 +97,7 @@ final class LogRecoveryTest {
 
   /** A killed process leaves what it wrote to the system, which may lose it later. */
   @Test
-  void whatARestartReadsIsDurable() throws IOException {
+  void recoveredEntriesAreDurable() throws IOException {
     MemoryDisk disk = new MemoryDisk();
     DurableLog log = LogDriver.create(disk);
     stopBeforeSync(disk);

@@ -26,7 +26,7 @@ final class LogTailTest {
   private final List<LogChange> seen = new ArrayList<>();
 
   @Test
-  void whatIsWrittenIsSeenOnceAndInOrderAcrossSegments() throws IOException {
+  void entriesAreSeenOnceAndInOrderAcrossSegments() throws IOException {
     tail.poll(seen::add);
     assertThat(seen).isEmpty();
     DurableLog log = LogDriver.create(disk);

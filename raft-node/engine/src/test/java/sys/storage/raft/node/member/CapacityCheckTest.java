@@ -25,12 +25,12 @@ class CapacityCheckTest {
   private final CapacityCheck capacity = new CapacityCheck();
 
   @Test
-  void whatWasNeverMeasuredHasNoEnd() {
+  void anUnmeasuredCapacityIsUnlimited() {
     assertThat(capacity.refusal(PUT)).isEmpty();
   }
 
   @Test
-  void whatIsLetInCountsUntilTheNextMeasurement() {
+  void anAdmittedWriteCountsUntilTheNextMeasurement() {
     capacity.measured(Resource.VOLUME, 2L * PUT.length, Why.OVERLOADED, () -> "wait");
     assertThat(capacity.refusal(PUT)).isEmpty();
     assertThat(capacity.refusal(PUT)).isEmpty();
@@ -69,7 +69,7 @@ class CapacityCheckTest {
   }
 
   @Test
-  void whatIsNoCommandIsLeftToTheStateMachine() {
+  void aMalformedCommandIsLeftToTheStateMachine() {
     capacity.measured(Resource.VOLUME, 0, Why.FULL, () -> "full");
 
     assertThat(capacity.refusal(new byte[] {99})).isEmpty();

@@ -35,7 +35,7 @@ class PendingRequestsTest {
 
   /** A stream that sent the first answer alone would get the next write alone. */
   @Test
-  void whatFollowsTheAnswersOfABatchWaitsForTheLastOfThem() {
+  void workAfterABatchWaitsForItsLastAnswer() {
     propose(1);
     propose(2);
     pending.executed(
@@ -44,13 +44,13 @@ class PendingRequestsTest {
   }
 
   @Test
-  void whoIsNotAnsweredByABatchIsToldSo() {
+  void aCallerOutsideABatchIsToldSo() {
     assertThat(pending.afterAnswers(() -> told.add("never"))).isFalse();
     assertThat(told).isEmpty();
   }
 
   @Test
-  void whoIsAnsweredKnowsWhetherOthersWaitForTheSameThread() {
+  void aCallerLearnsWhetherOthersWaitForTheSameThread() {
     proposeAndAsk(1);
     pending.executed(List.of(new ApplyResult(1, 1, new byte[0])));
     proposeAndAsk(2);

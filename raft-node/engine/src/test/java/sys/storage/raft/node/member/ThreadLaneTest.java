@@ -113,7 +113,7 @@ class ThreadLaneTest {
   }
 
   @Test
-  void whoBringsWorkToAnIdleLaneDoesIt() throws InterruptedException {
+  void aThreadThatBringsWorkToAnIdleLaneDoesIt() throws InterruptedException {
     assertThat(doerOfAnIdleLane(true, this)).isSameAs(Thread.currentThread());
   }
 
@@ -169,7 +169,7 @@ class ThreadLaneTest {
 
   /** Otherwise a leader would look at its log for each of the answers that came together. */
   @Test
-  void whatIsBroughtTogetherIsDoneAfterwards() throws InterruptedException {
+  void workSubmittedTogetherRunsAfterwards() throws InterruptedException {
     var doers = new LinkedBlockingQueue<Thread>();
     LaneQueue<Integer> queue = begin(true, _ -> doers.add(Thread.currentThread()));
     var doneMeanwhile = new AtomicInteger();
@@ -189,7 +189,7 @@ class ThreadLaneTest {
   }
 
   @Test
-  void whoMayBeInterruptedOrHeldUpDoesNotHelp() throws InterruptedException {
+  void aThreadThatMayBeInterruptedOrHeldUpDoesNotHelp() throws InterruptedException {
     var doers = new LinkedBlockingQueue<Thread>();
     LaneQueue<Integer> queue = begin(true, _ -> doers.add(Thread.currentThread()));
     Thread.startVirtualThread(() -> queue.add(1)).join();
@@ -201,7 +201,7 @@ class ThreadLaneTest {
   }
 
   @Test
-  void whoOnlyWakesALaneDoesNotDoItsWork() throws InterruptedException {
+  void aThreadThatOnlyWakesALaneDoesNotDoItsWork() throws InterruptedException {
     ThreadLane lane = lane(true);
     var later = new Later();
     lane.begin(later);
@@ -290,7 +290,7 @@ class ThreadLaneTest {
   }
 
   @Test
-  void whatFailsEndsTheNodeWhoeverWasAtIt() {
+  void aFailureOnAnyThreadEndsTheMember() {
     LaneQueue<Integer> queue =
         begin(
             true,

@@ -27,7 +27,7 @@ class SpoolTest {
   }
 
   @Test
-  void whatGoesInComesOutInOrder() throws IOException {
+  void dataComesOutInOrder() throws IOException {
     var random = new Random(1);
     try (Spool spool = account.newSpool()) {
       byte next = 0;
@@ -51,7 +51,7 @@ class SpoolTest {
   }
 
   @Test
-  void whatFindsNoRoomIsRefusedWholeAndRoomComesBack() throws IOException {
+  void dataWithoutRoomIsRefusedWholeAndRoomComesBack() throws IOException {
     Spool first = account.newSpool();
     first.append(ByteBuffer.allocate(FILE_BYTES - 1));
     try (Spool second = account.newSpool()) {

@@ -122,7 +122,7 @@ class UsersInStateTest {
   }
 
   @Test
-  void whoRepeatsAWriteNeedsTheRightToItAndARefusalIsNotRemembered() {
+  void aRepeatedWriteNeedsPermissionAndARefusalIsNotRemembered() {
     try (var driver = StateDriver.keepingAll()) {
       KeyValueState state = driver.state;
       raise(state, FeatureLevel.HIGHEST);

@@ -1,16 +1,13 @@
 package sys.storage.raft.node.adminapi;
 
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import sys.storage.raft.node.admin.AdminOperations;
-import sys.storage.raft.node.admin.ClusterAlarms;
 import sys.storage.raft.node.http.Drainable;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.member.RaftNode;
-import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.port.PortContext;
 import sys.storage.raft.node.tls.CallerKind;
-import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.tls.PortTls;
 
 /** The admin port with all its routes. */
@@ -23,41 +20,35 @@ public final class AdminPort implements Drainable, AutoCloseable {
    * Opens the port.
    *
    * @param authenticator checks every request before its route runs
-   * @param backups the routes that take and restore backups
    * @param log the route that serves the log to the archive
    * @param faults the routes for fault injection
    * @param reports what other members read from this one, by path
-   * @param tls empty if the member does not use TLS
    */
   public AdminPort(
-      RaftNode node,
+      PortContext context,
       AdminAuthenticator authenticator,
       AdminOperations administration,
-      ClusterAlarms alarms,
-      BackupRoutes backups,
       LogRoutes log,
       ClusterRoleRoutes roles,
       EtcdMoveRoutes move,
       RootAccount root,
       FaultRoutes faults,
       Map<String, Supplier<Object>> reports,
-      MemoryAccount account,
-      Optional<NodeTls> tls,
-      String bindAddress,
       int portNumber) {
     this.move = move;
+    RaftNode node = context.cluster().node();
     port =
         HttpPort.open(
             "admin",
-            bindAddress,
+            context.bindAddress(),
             portNumber,
-            account,
+            context.account(),
             HttpPort.INTERNAL_CONNECTIONS,
-            tls.map(it -> new PortTls(it, CallerKind.ADMINISTRATORS)),
+            context.tls().map(it -> new PortTls(it, CallerKind.ADMINISTRATORS)),
             config -> {
               config.routes.before(authenticator::check);
-              new AdminRoutes(node, administration, alarms).addTo(config.routes);
-              backups.addTo(config.routes);
+              new AdminRoutes(node, administration, context.alarms()).addTo(config.routes);
+              new BackupRoutes(node, context.cluster().store()).addTo(config.routes);
               log.addTo(config.routes);
               roles.addTo(config.routes);
               move.addTo(config.routes);

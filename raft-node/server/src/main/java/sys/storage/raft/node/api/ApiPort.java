@@ -3,7 +3,6 @@ package sys.storage.raft.node.api;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.HandlerType;
 import java.util.Optional;
-import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.Drainable;
 import sys.storage.raft.node.http.HttpRoute;
@@ -11,15 +10,13 @@ import sys.storage.raft.node.http.RequestAuth;
 import sys.storage.raft.node.http.StartupGate;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.jetty.NodeHttpClient;
-import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.Share;
 import sys.storage.raft.node.page.ClusterFeed;
 import sys.storage.raft.node.page.MemberFeed;
-import sys.storage.raft.node.standby.MemberClusterAccess;
+import sys.storage.raft.node.port.PortContext;
 import sys.storage.raft.node.standbylink.StandbyRoutes;
-import sys.storage.raft.node.state.auth.Tokens;
 import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.stream.StreamRoute;
@@ -28,7 +25,6 @@ import sys.storage.raft.node.telemetry.NodeMetrics;
 import sys.storage.raft.node.telemetry.RequestMetrics;
 import sys.storage.raft.node.telemetry.StreamMetrics;
 import sys.storage.raft.node.tls.CallerKind;
-import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.tls.PortTls;
 import sys.storage.raft.node.transport.PeerAddresses;
 
@@ -51,7 +47,6 @@ public final class ApiPort implements Drainable, AutoCloseable {
   /**
    * Opens the port. The node may still be starting.
    *
-   * @param tls empty if the node does not use TLS
    * @param member supplies the status and the latest log entries for {@code GET /status} and the
    *     web page
    * @param readReplica whether this member serves reads and never votes
@@ -59,26 +54,21 @@ public final class ApiPort implements Drainable, AutoCloseable {
    *     ClientQuota#divided}
    */
   public ApiPort(
-      MemberClusterAccess cluster,
-      Passwords passwords,
-      Tokens tokens,
-      ClientLog clientLog,
-      PeerAddresses addresses,
+      PortContext context,
       NodeHttpClient calls,
       RequestRelay relay,
-      Optional<NodeTls> tls,
-      NodeMetrics metrics,
-      MemoryAccount account,
       MemberFeed member,
-      StartupGate gate,
       ShutdownDrain drain,
       boolean readReplica,
       int connectionsPerClient,
-      String bindAddress,
       int portNumber) {
-    NodeView node = cluster.store().node();
-    ReadableState state = cluster.state();
-    Store store = cluster.store();
+    NodeView node = context.cluster().store().node();
+    ReadableState state = context.cluster().state();
+    Store store = context.cluster().store();
+    PeerAddresses addresses = context.addresses();
+    NodeMetrics metrics = context.metrics();
+    MemoryAccount account = context.account();
+    StartupGate gate = context.gate();
     this.health =
         new HealthRoutes(
             node,
@@ -92,7 +82,7 @@ public final class ApiPort implements Drainable, AutoCloseable {
     RequestMetrics.watches(metrics.registry(), "http", watch::open);
     var streams = new StreamMetrics(metrics.registry());
 
-    var users = new RequestAuth(state, passwords, tokens);
+    var users = new RequestAuth(state, context.passwords(), context.tokens());
     var fastPath =
         new FastPathKvHandler(
             node, state, account.pool(Share.REQUESTS), gate, drain, metrics, store, users);
@@ -100,17 +90,18 @@ public final class ApiPort implements Drainable, AutoCloseable {
     var forwarding = new StreamRouter.Forwarding(store, task -> fastPath.answers().execute(task));
     stream =
         new StreamRoute(
-            node, state, forwarding, addresses, account, users, gate, streams, clientLog);
+            node, state, forwarding, addresses, account, users, gate, streams, context.clientLog());
     port =
         HttpPort.open(
             "api",
-            bindAddress,
+            context.bindAddress(),
             portNumber,
             new HttpPort.PortMemory(account, Share.CONNECTIONS, Share.REQUESTS),
             ClientQuota.divided("http", account.limits().connectionsPerPort(), connectionsPerClient)
-                .charging(account, tls.isPresent() ? TLS_CONNECTION_BYTES : CONNECTION_BYTES)
+                .charging(
+                    account, context.tls().isPresent() ? TLS_CONNECTION_BYTES : CONNECTION_BYTES)
                 .showIn(metrics.registry()),
-            tls.map(it -> new PortTls(it, CallerKind.CLIENTS)),
+            context.tls().map(it -> new PortTls(it, CallerKind.CLIENTS)),
             Optional.of(fastPath),
             config -> {
               config.routes.before(
@@ -124,13 +115,13 @@ public final class ApiPort implements Drainable, AutoCloseable {
               new KvListAndBatchRoutes(router).addTo(config.routes);
               new RaftExampleCompatRoutes(router, addresses).addTo(config.routes);
               health.addTo(config.routes);
-              new StandbyRoutes(cluster).addTo(config.routes);
+              new StandbyRoutes(context.cluster()).addTo(config.routes);
               watch.addTo(config.routes);
               page.addTo(config.routes);
               stream.addTo(config);
               metrics(config, metrics);
               config.jetty.modifyServer(
-                  server -> server.setRequestLog(new ExpensiveRequestLogger(clientLog)));
+                  server -> server.setRequestLog(new ExpensiveRequestLogger(context.clientLog())));
             });
   }
 

@@ -133,7 +133,7 @@ final class KvListAndBatchRoutes {
         () ->
             WriteExecutor.execute(
                 ctx,
-                router.store(),
+                router.blockingStore(),
                 conditions,
                 operations,
                 done -> new KvReply.Committed(done.outcome().revision(), done.index())));

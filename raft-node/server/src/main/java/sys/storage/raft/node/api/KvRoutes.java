@@ -71,7 +71,7 @@ final class KvRoutes {
         () ->
             WriteExecutor.execute(
                 ctx,
-                router.store(),
+                router.blockingStore(),
                 preconditions.ofWrite(key, () -> router.freshKeys(ctx, false).revisionOf(key)),
                 operations,
                 done ->
@@ -176,7 +176,7 @@ final class KvRoutes {
         () ->
             WriteExecutor.execute(
                 ctx,
-                router.store(),
+                router.blockingStore(),
                 preconditions.ofWrite(key, () -> router.freshKeys(ctx, false).revisionOf(key)),
                 operations,
                 done ->

@@ -52,7 +52,7 @@ final class LeaderRouter {
   private final PeerAddresses addresses;
   private final RequestRelay relay;
   private final Store store;
-  private final BlockingStore calls;
+  private final BlockingStore blockingStore;
   private final Semaphore slots = new Semaphore(MAX_OPERATIONS);
 
   /**
@@ -64,13 +64,13 @@ final class LeaderRouter {
       PeerAddresses addresses,
       RequestRelay relay,
       Store store,
-      BlockingStore calls) {
+      BlockingStore blockingStore) {
     this.node = node;
     this.state = state;
     this.addresses = addresses;
     this.relay = relay;
     this.store = store;
-    this.calls = calls;
+    this.blockingStore = blockingStore;
   }
 
   /** An operation that needs the leader; it writes the response. */
@@ -109,9 +109,9 @@ final class LeaderRouter {
   /** Returns a reader that sees every acknowledged write. */
   KeyReader freshKeys(Context ctx, boolean lease) throws RefusedException {
     if (store.isBehind() && store.route(Route.Need.QUERY).isOpen()) {
-      return new KeyReader.AtLeader(ctx, calls);
+      return new KeyReader.AtLeader(ctx, blockingStore);
     }
-    calls.awaitReadable(lease);
+    blockingStore.awaitReadable(lease);
     return new KeyReader.Local(ctx, state);
   }
 
@@ -274,8 +274,8 @@ final class LeaderRouter {
     return member;
   }
 
-  BlockingStore store() {
-    return calls;
+  BlockingStore blockingStore() {
+    return blockingStore;
   }
 
   /** Returns the local state machine, which is empty until the node joins a cluster. */

@@ -135,7 +135,7 @@ final class RaftExampleCompatRoutes {
     var command =
         new Command(RequestParser.session(ctx), plan.conditions(), List.of(plan.operation()));
     Optional<String> leader = Optional.of(host(router.leader()));
-    BlockingStore.Executed executed = router.store().execute(ctx, command);
+    BlockingStore.Executed executed = router.blockingStore().execute(ctx, command);
     KvResponseWriter.position(ctx, executed.index(), executed.outcome().revision());
     switch (executed.outcome()) {
       case Outcome.Done _ -> KvResponseWriter.json(ctx, new Result(true, leader, Optional.empty()));

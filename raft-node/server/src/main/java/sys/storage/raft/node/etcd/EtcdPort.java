@@ -14,23 +14,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import sys.storage.raft.node.admin.ClusterAlarms;
-import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.gateway.MonitoringEndpoints;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.Drainable;
-import sys.storage.raft.node.http.StartupGate;
-import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.port.PortContext;
 import sys.storage.raft.node.standby.etcd.SharedEtcdPort;
-import sys.storage.raft.node.state.auth.Tokens;
 import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.NodeMetrics;
 import sys.storage.raft.node.telemetry.RequestMetrics;
-import sys.storage.raft.node.tls.NodeTls;
-import sys.storage.raft.node.transport.PeerAddresses;
 
 /** The port that speaks the protocol of etcd. */
 public final class EtcdPort implements Drainable, AutoCloseable {
@@ -78,32 +72,26 @@ public final class EtcdPort implements Drainable, AutoCloseable {
   }
 
   /**
-   * @param tls empty if the node does not use TLS
-   * @param metrics records the calls, and is also served on this port
+   * Opens the port once the member belongs to a cluster.
+   *
    * @throws IOException if the port is required at the start and cannot be opened
    */
   public static EtcdPort open(
-      ReadableState state,
-      PeerAddresses addresses,
-      Store store,
-      ClusterAlarms alarms,
-      StartupGate gate,
+      PortContext context,
       CallRelay relay,
-      Passwords passwords,
-      Tokens tokens,
-      ClientLog clientLog,
-      Optional<NodeTls> tls,
-      NodeMetrics metrics,
-      MemoryAccount account,
       Options options,
       PortBinding binding,
       SharedEtcdPort shared)
       throws IOException {
 
+    ReadableState state = context.cluster().state();
+    Store store = context.cluster().store();
+    NodeMetrics metrics = context.metrics();
+    MemoryAccount account = context.account();
     NodeView node = store.node();
     var self = new LocalMember(node);
-    Optional<OptionalTlsNegotiator> channels = tls.map(OptionalTlsNegotiator::new);
-    var authenticator = new CallerAuthenticator(state, tokens, channels);
+    Optional<OptionalTlsNegotiator> channels = context.tls().map(OptionalTlsNegotiator::new);
+    var authenticator = new CallerAuthenticator(state, context.tokens(), channels);
     EventLoopGroup threads = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     var router = new EtcdRequestRouter(store, relay, authenticator);
     var commands = new CommandSubmitter(store, router, authenticator, threads);
@@ -121,7 +109,7 @@ public final class EtcdPort implements Drainable, AutoCloseable {
     ClientQuota quota =
         ClientQuota.divided(
                 "etcd", account.limits().connectionsPerPort(), options.connectionsPerClient())
-            .charging(account, tls.isPresent() ? TLS_CONNECTION_BYTES : CONNECTION_BYTES)
+            .charging(account, context.tls().isPresent() ? TLS_CONNECTION_BYTES : CONNECTION_BYTES)
             .showIn(metrics.registry());
 
     List<ServerServiceDefinition> services =
@@ -129,9 +117,9 @@ public final class EtcdPort implements Drainable, AutoCloseable {
                 keys,
                 leases,
                 watches,
-                new ClusterService(self, queries, addresses, tls),
-                new MaintenanceService(state, self, store, alarms, authenticator),
-                new AuthService(state, commands, queries, authenticator, passwords),
+                new ClusterService(self, queries, context.addresses(), context.tls()),
+                new MaintenanceService(state, self, store, context.alarms(), authenticator),
+                new AuthService(state, commands, queries, authenticator, context.passwords()),
                 new LockService(queue, queueKeys),
                 new ElectionService(state, queue, queueKeys, authenticator),
                 new HealthStatusManager().getHealthService(),
@@ -149,7 +137,7 @@ public final class EtcdPort implements Drainable, AutoCloseable {
             .toList();
     var callMetrics = new CallMetrics(metrics.registry(), services);
     metrics.beforeScrape(callMetrics::registerAll);
-    var health = new MemberHealth(node, alarms, keys, account);
+    var health = new MemberHealth(node, context.alarms(), keys, account);
     var pages =
         new MonitoringEndpoints(MaintenanceService.PROTOCOL_VERSION, health, metrics::scrape);
     InetSocketAddress address = binding.address();
@@ -157,8 +145,8 @@ public final class EtcdPort implements Drainable, AutoCloseable {
         new EtcdServer(
             address,
             threads,
-            new EtcdServer.Api(services, callMetrics, clientLog, pages),
-            gate::whenOpen,
+            new EtcdServer.Api(services, callMetrics, context.clientLog(), pages),
+            context.gate()::whenOpen,
             account,
             quota,
             channels);

@@ -5,17 +5,15 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 import sys.storage.raft.node.api.ApiPort;
 import sys.storage.raft.node.api.ShutdownDrain;
-import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.earlierrelease.GrpcLeaderForwarder;
 import sys.storage.raft.node.earlierrelease.HttpLeaderForwarder;
 import sys.storage.raft.node.etcd.EtcdPort;
 import sys.storage.raft.node.etcd.MetricsPort;
 import sys.storage.raft.node.etcd.PortBinding;
-import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.page.MemberFeed;
+import sys.storage.raft.node.port.PortContext;
 import sys.storage.raft.node.settings.NodeSettings;
 import sys.storage.raft.node.standby.etcd.SharedEtcdPort;
-import sys.storage.raft.node.tls.NodeTls;
 
 /**
  * The ports for clients.
@@ -36,52 +34,30 @@ record ClientPorts(
 
   static ClientPorts open(
       NodeSettings settings,
-      Optional<NodeTls> tls,
       Engine engine,
-      BackgroundWork background,
+      PortContext context,
       MemberFeed feed,
       PortBinding etcdBinding)
       throws IOException {
-    var clientLog = new ClientLog();
-    // The ports share this object, so that the process verifies only one password at a time.
-    var passwords = new Passwords(clientLog, engine.metrics.registry());
+
     var drain = new ShutdownDrain();
     var api =
         new ApiPort(
-            engine.standby.cluster(),
-            passwords,
-            engine.tokens,
-            clientLog,
-            engine.addresses,
+            context,
             engine.calls,
             new HttpLeaderForwarder(engine.calls, engine.store),
-            tls,
-            engine.metrics,
-            engine.account,
             feed,
-            background.gate(),
             drain,
             settings.readReplica,
             settings.connectionsPerClient,
-            settings.bindAddress,
             settings.clientPort);
     Optional<EtcdPort> etcd =
         settings.etcdPort == 0
             ? Optional.empty()
             : Optional.of(
                 EtcdPort.open(
-                    engine.state(),
-                    engine.addresses,
-                    engine.store,
-                    background.alarms(),
-                    background.gate(),
-                    new GrpcLeaderForwarder(engine.store, engine.addresses, tls),
-                    passwords,
-                    engine.tokens,
-                    clientLog,
-                    tls,
-                    engine.metrics,
-                    engine.account,
+                    context,
+                    new GrpcLeaderForwarder(engine.store, engine.addresses, context.tls()),
                     new EtcdPort.Options(
                         settings.connectionsPerClient,
                         settings.maxTxnOps,
@@ -100,7 +76,7 @@ record ClientPorts(
                     new MetricsPort.Health(
                         etcd.orElseThrow(), api::livenessProblem, api::readinessProblem),
                     engine.metrics,
-                    clientLog,
+                    context.clientLog(),
                     engine.account));
     return new ClientPorts(api, etcd, metrics, drain);
   }

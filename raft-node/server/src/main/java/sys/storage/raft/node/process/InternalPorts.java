@@ -3,11 +3,9 @@ package sys.storage.raft.node.process;
 import java.io.IOException;
 import java.util.Map;
 import sys.storage.raft.node.admin.AdminOperations;
-import sys.storage.raft.node.admin.ClusterAlarms;
 import sys.storage.raft.node.admin.MemberStatusBuilder;
 import sys.storage.raft.node.adminapi.AdminPort;
 import sys.storage.raft.node.adminapi.AdvertisedUrls;
-import sys.storage.raft.node.adminapi.BackupRoutes;
 import sys.storage.raft.node.adminapi.ClusterRoleRoutes;
 import sys.storage.raft.node.adminapi.EtcdMoveRoutes;
 import sys.storage.raft.node.adminapi.FaultRoutes;
@@ -15,6 +13,7 @@ import sys.storage.raft.node.adminapi.LogRoutes;
 import sys.storage.raft.node.clock.ClockProbe;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.login.TokenExchange;
+import sys.storage.raft.node.port.PortContext;
 import sys.storage.raft.node.settings.NodeSettings;
 import sys.storage.raft.node.transport.PeerSecretRequirement;
 
@@ -26,7 +25,7 @@ record InternalPorts(HttpPort peer, AdminPort admin, PeerSecretRequirement peerS
       NodeSettings settings,
       Credentials credentials,
       Engine engine,
-      ClusterAlarms alarms,
+      PortContext context,
       MemberStatusBuilder view)
       throws IOException {
     var administration =
@@ -40,11 +39,9 @@ record InternalPorts(HttpPort peer, AdminPort admin, PeerSecretRequirement peerS
     engine.peerSecret.start(engine.node, engine.transport);
     var admin =
         new AdminPort(
-            engine.node,
+            context,
             credentials.admin(),
             administration,
-            alarms,
-            new BackupRoutes(engine.node, engine.store),
             new LogRoutes(engine.node, engine.store, engine.archive),
             new ClusterRoleRoutes(administration, engine.standby, engine.standbyFiles),
             new EtcdMoveRoutes(administration, engine.standby, engine.reports),
@@ -61,9 +58,6 @@ record InternalPorts(HttpPort peer, AdminPort admin, PeerSecretRequirement peerS
                 AdvertisedUrls.PATH, engine.addresses::own,
                 ClockProbe.PATH, engine.clocks::report,
                 TokenExchange.PATH, engine.tokenUses::report),
-            engine.account,
-            credentials.tls(),
-            settings.bindAddress,
             settings.adminPort);
     return new InternalPorts(peer, admin, engine.peerSecret);
   }

@@ -3,9 +3,9 @@ package sys.storage.raft.node.process;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalInt;
-import sys.storage.raft.node.admin.ClusterAlarms;
 import sys.storage.raft.node.admin.MemberStatusBuilder;
 import sys.storage.raft.node.admin.SplitRestoreDetector;
+import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.directory.DataDirectory;
 import sys.storage.raft.node.directory.FormerPeersFile;
 import sys.storage.raft.node.disk.Disk;
@@ -13,10 +13,12 @@ import sys.storage.raft.node.disk.LocalDisk;
 import sys.storage.raft.node.etcd.PortBinding;
 import sys.storage.raft.node.fault.MemberFaultInjector;
 import sys.storage.raft.node.limits.ProcessSizing;
+import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.page.MemberFeed;
+import sys.storage.raft.node.port.PortContext;
 import sys.storage.raft.node.settings.NodeSettings;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.transport.PeerAddresses;
@@ -115,10 +117,22 @@ public final class NodeProcess implements AutoCloseable {
 
     engine.start(settings, feed, fatal);
     var background = new BackgroundWork(engine, split);
-    ClusterAlarms alarms = background.alarms();
-    var internal = InternalPorts.open(settings, credentials, engine, alarms, view);
-    var clients =
-        ClientPorts.open(settings, credentials.tls(), engine, background, feed, etcdBinding);
+    var clientLog = new ClientLog();
+    var context =
+        new PortContext(
+            engine.standby.cluster(),
+            engine.addresses,
+            background.alarms(),
+            background.gate(),
+            new Passwords(clientLog, engine.metrics.registry()),
+            engine.tokens,
+            clientLog,
+            credentials.tls(),
+            engine.metrics,
+            engine.account,
+            settings.bindAddress);
+    var internal = InternalPorts.open(settings, credentials, engine, context, view);
+    var clients = ClientPorts.open(settings, engine, context, feed, etcdBinding);
     return new NodeProcess(credentials, engine, background, internal, clients);
   }
 

@@ -85,7 +85,7 @@ class AdminSecretsTest {
         "Basic 0123456789abcdef-first",
         "0123456789abcdef-first"
       })
-  void whatIsNearlyTheSecretIsRefused(String header) throws Exception {
+  void anAlmostCorrectSecretIsRefused(String header) throws Exception {
     try (var cluster = cluster(1)) {
       assertRefused(
           Http.get(

@@ -190,7 +190,7 @@ class FaultInjectionTest extends SharedCluster {
   }
 
   @Test
-  void whatWasInjectedIsCountedInTheMetrics() throws Exception {
+  void injectedFaultsAreCountedInTheMetrics() throws Exception {
     TestNode node = cluster().leader();
     inject(node, FaultRule.slowFsync(1));
     ok(node.admin().probeFsync());

@@ -102,7 +102,7 @@ class FastPathTest extends SharedCluster {
   }
 
   @Test
-  void whatIsWrittenQuicklyIsThereAtOnce() throws Exception {
+  void aWriteOnTheFastPathIsVisibleAtOnce() throws Exception {
     for (TestNode writer : cluster().nodes()) {
       String value = "by " + writer.id().name();
       send(writer, new Asked("PUT", "/kv/seen", BYTES, value), false);

@@ -45,7 +45,7 @@ class KeyValueApiTest extends SharedCluster {
   }
 
   @Test
-  void whatIsWrittenThroughOneNodeIsReadThroughAnother() throws Exception {
+  void aWriteThroughOneMemberIsReadThroughAnother() throws Exception {
     HttpResponse<String> written = Http.postJson(follower("/kv/greeting"), "{\"value\":\"hällo\"}");
     assertThat(written.statusCode()).as(written.body()).isEqualTo(200);
 

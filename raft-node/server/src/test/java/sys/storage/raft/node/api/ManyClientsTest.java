@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import sys.storage.harness.fixtures.MemberLauncher;
 import sys.storage.raft.node.ProcessTest;
 import sys.storage.raft.node.testing.Http;
 import sys.storage.raft.node.testing.RealNode;
@@ -33,7 +34,8 @@ class ManyClientsTest {
 
   @BeforeAll
   void start(@TempDir Path root) throws IOException {
-    RealNode node = RealNode.start(1, root, RealNode.Ports.free(), "", Map.of()).awaitListening();
+    RealNode node =
+        RealNode.start(1, root, MemberLauncher.onFreePorts(), "", Map.of()).awaitListening();
     nodes.add(node);
     ProcessTest.born(node);
   }

@@ -14,10 +14,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.patience.Patience;
+import sys.storage.harness.patience.SpeedLimits;
 import sys.storage.raft.client.admin.FaultRequest;
 import sys.storage.raft.client.admin.FaultRule;
 import sys.storage.raft.node.TestNode;
@@ -31,6 +33,8 @@ class HangingDiskTest {
   /** Well over the ten election timeouts after which a member becomes unready. */
   private static final int HANGS_MILLIS =
       (int) Math.min(60_000, Patience.stretched(Duration.ofSeconds(10)).toMillis());
+
+  @AutoClose private final SpeedLimits speed = new SpeedLimits();
 
   @Test
   void aLeaderWhoseDiskHangsGivesWayAndFollowsWhenItReturns(@TempDir Path root) throws Exception {
@@ -86,13 +90,14 @@ class HangingDiskTest {
             URI.create("http://" + follower.etcd() + "/v3/lease/keepalive"),
             "{\"ID\":\"%d\"}".formatted(lease));
         int status = Http.put(follower.api().resolve("/kv/a"), "1").statusCode();
-        assertThat(sinceWrite.elapsed()).isLessThanOrEqualTo(timeout.multipliedBy(3));
+        speed.require("the write pause", sinceWrite.elapsed(), timeout.multipliedBy(3));
         if (status == 200) {
           sinceWrite.reset().start();
         }
       }
 
       assertThat(cluster.leader()).isNotSameAs(first);
+      assertThat(client.put("after", "1")).isPositive();
       assertThat(client.get("leased")).hasSize(1);
       ok(first.admin().removeAllFaults());
     }

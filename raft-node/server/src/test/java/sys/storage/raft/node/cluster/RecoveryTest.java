@@ -49,7 +49,7 @@ class RecoveryTest {
   }
 
   @Test
-  void whatWasAcknowledgedIsThereAfterAnAbruptEnd(@TempDir Path directory) throws Exception {
+  void acknowledgedWritesSurviveAnAbruptEnd(@TempDir Path directory) throws Exception {
     try (var cluster = TestCluster.of(directory.resolve("alive"), 1)) {
       fill(cluster.node("n0"), 50);
       // What a kill leaves behind: the files as they are under a running node.

@@ -14,10 +14,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.patience.Patience;
+import sys.storage.harness.patience.SpeedLimits;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.PutRequest;
@@ -37,6 +39,7 @@ class SlowCatchUpTest {
   private static final int MEGABYTES = Integer.getInteger("transfer.megabytes", 4);
   private static final Duration ROUND_TRIP = Duration.ofMillis(40);
 
+  @AutoClose private final SpeedLimits speed = new SpeedLimits();
   private final PeerProxy proxy = new PeerProxy(FeatureLevel.HIGHEST);
   private final Random random = new Random(1);
   private final TestCluster cluster;
@@ -84,7 +87,7 @@ class SlowCatchUpTest {
 
     long received = joiner.process().transport().counters().receivedBytes();
     System.out.printf("%d bytes took %s; the values need %s%n", received, took, needed);
-    assertThat(took).isLessThan(Patience.stretched(needed.multipliedBy(3).dividedBy(2)));
+    speed.require("the catch-up", took, needed.multipliedBy(3).dividedBy(2));
     assertThat(received).isBetween(MEGABYTES * 1_000_000L, MEGABYTES * 1_050_000L);
     assertThat(lines)
         .anyMatch(it -> it.matches(".*joiner .*%: .* MB of .* MB at .* kB/s, \\d+ s left"));

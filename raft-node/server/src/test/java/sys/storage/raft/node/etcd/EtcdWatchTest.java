@@ -133,7 +133,7 @@ class EtcdWatchTest extends SharedCluster {
 
   /** So do grpcurl, and programs in Rust that let go of what they send by. */
   @Test
-  void whoHasNothingMoreToAskGoesOnWatching() throws Exception {
+  void aClientThatEndsItsRequestsGoesOnWatching() throws Exception {
     var inbox = new Inbox<WatchResponse>();
     watch(inbox, WatchCreateRequest.newBuilder().setKey(bytes("half"))).onCompleted();
     EtcdClient client = cluster().etcd(cluster().leader());

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sys.storage.harness.fixtures.MemberLauncher;
 import sys.storage.harness.patience.FreePorts;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.settings.FeatureLevel;
@@ -33,7 +34,7 @@ class LargeRepliesTest {
 
   private static final String LARGE = "v".repeat(1_000_000);
 
-  private final RealNode.Ports ports = RealNode.Ports.free();
+  private final MemberLauncher ports = MemberLauncher.onFreePorts();
   private final int etcdPort = FreePorts.next();
 
   private RealNode start(Path root) throws IOException {

@@ -82,7 +82,7 @@ class LockQueueTest extends SharedCluster {
 
   /** With one lease for both, the second would take the place of the first. */
   @Test
-  void whoLocksWithoutALeaseGetsOneOfItsOwn() throws Exception {
+  void aLockWithoutALeaseGetsOneOfItsOwn() throws Exception {
     LockResponse held = lock(one(), "leaseless", NO_LEASE);
     CompletableFuture<LockResponse> waiting =
         second("leaseless", () -> lock(other(), "leaseless", NO_LEASE));

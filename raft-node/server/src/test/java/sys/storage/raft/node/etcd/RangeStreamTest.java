@@ -80,7 +80,7 @@ class RangeStreamTest extends SharedCluster {
 
   /** The member that is asked has to know what another one has just acknowledged. */
   @Test
-  void whatWasWrittenElsewhereIsThere() {
+  void aWriteAtAnotherMemberIsVisible() {
     EtcdClient writer = cluster().etcd(cluster().leader());
     EtcdClient reader = cluster().etcd(cluster().follower());
     RangeRequest fresh = RangeRequest.newBuilder().setKey(bytes("fresh")).build();
@@ -93,7 +93,7 @@ class RangeStreamTest extends SharedCluster {
 
   /** {@code kube-apiserver} goes on with Range then. */
   @Test
-  void whatHasToBeSortedIsNotStreamed() {
+  void aSortedRangeIsNotStreamed() {
     EtcdClient client = cluster().etcd(cluster().leader());
     RangeRequest sorted = ALL.toBuilder().setSortOrder(SortOrder.DESCEND).build();
     assertThatThrownBy(() -> client.keys.rangeStream(sorted).next())

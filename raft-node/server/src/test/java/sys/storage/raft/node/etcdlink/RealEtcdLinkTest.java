@@ -10,10 +10,10 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sys.storage.harness.fixtures.EtcdFlags;
 import sys.storage.harness.patience.FreePorts;
 import sys.storage.raft.client.Login;
 import sys.storage.raft.client.admin.PrimaryAccess;
@@ -71,24 +72,9 @@ class RealEtcdLinkTest {
     // Go cannot read the default encoding, which does not name the curve.
     var key = new JcaPKCS8Generator(issued.keys().getPrivate(), null);
     Files.writeString(tls.resolve("tls.key"), TestAuthority.pem(key));
-    String peer = "http://127.0.0.1:" + FreePorts.next();
-    var command =
-        new ProcessBuilder(
-            RealEtcd.program().toString(),
-            "--data-dir=" + root.resolve("data"),
-            "--listen-client-urls=" + url,
-            "--advertise-client-urls=" + url,
-            "--listen-peer-urls=" + peer,
-            "--initial-advertise-peer-urls=" + peer,
-            "--initial-cluster=default=" + peer,
-            "--cert-file=" + tls.resolve("tls.crt"),
-            "--key-file=" + tls.resolve("tls.key"),
-            "--trusted-ca-file=" + tls.resolve("ca.crt"),
-            "--client-cert-auth",
-            "--bcrypt-cost=4");
-    return new RealEtcd(
-        command.redirectErrorStream(true).redirectOutput(root.resolve("log").toFile()).start(),
-        URI.create(url).getAuthority());
+    var flags = new ArrayList<>(EtcdFlags.clientTls(tls));
+    flags.add("--bcrypt-cost=4");
+    return RealEtcd.start(root, url, flags);
   }
 
   private PrimaryAccess access(Optional<Login> login) throws IOException {

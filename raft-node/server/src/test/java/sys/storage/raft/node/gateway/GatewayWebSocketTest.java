@@ -89,7 +89,7 @@ class GatewayWebSocketTest extends SharedCluster {
 
   /** The put keeps the member busy, so that it has read the last request before it upgrades. */
   @Test
-  void whatIsPipelinedBehindAnUpgradeIsDropped() throws IOException {
+  void aRequestPipelinedBehindAnUpgradeIsDropped() throws IOException {
     String put =
         "POST /v3/kv/put HTTP/1.1\r\nHost: member\r\nContent-Length: 14\r\n\r\n{\"key\":\"cA==\"}";
     String upgrade =

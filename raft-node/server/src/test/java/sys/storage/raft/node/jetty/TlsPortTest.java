@@ -129,7 +129,7 @@ class TlsPortTest {
   }
 
   @Test
-  void whoNeverFinishesTheHandshakeIsLeftAlone() throws Exception {
+  void aClientThatNeverFinishesTheHandshakeIsDisconnected() throws Exception {
     Socket client = plain();
     client.getOutputStream().write(new byte[] {0x16, 3, 1, 2, 0, 1});
     long begun = System.nanoTime();

@@ -12,7 +12,7 @@ class WebSocketSpoolTest {
 
   /** Memory that an inbox took after its connection has ended would never be given back. */
   @Test
-  void whatComesAfterTheEndOfAConnectionTakesNoRoom() throws IOException {
+  void dataAfterTheEndOfAConnectionTakesNoRoom() throws IOException {
     var inbox = new WebSocketSpool(TestAccounts.ordinary());
     inbox.add(ByteBuffer.allocate(3));
     assertThat(inbox.take().remaining()).isEqualTo(3);

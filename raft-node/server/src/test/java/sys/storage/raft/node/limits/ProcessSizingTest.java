@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import sys.storage.harness.fixtures.MemberLauncher;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.node.testing.RealNode;
@@ -31,7 +32,7 @@ class ProcessSizingTest {
             "RAFT_DIRECT_MEMORY", "192m",
             "JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:ActiveProcessorCount=64",
             "JDK_JAVA_OPTIONS", "\"-Draft.procSelf=" + cgroup.directory() + "\"");
-    try (RealNode node = RealNode.start(1, root, RealNode.Ports.free(), "", variables)) {
+    try (RealNode node = RealNode.start(1, root, MemberLauncher.onFreePorts(), "", variables)) {
       assertThat(node.awaitListening().output())
           .contains("uses 4 processors, 144 MiB of heap and 112 MiB for data")
           .containsPattern("WARN .* ask for 192 MiB of heap");

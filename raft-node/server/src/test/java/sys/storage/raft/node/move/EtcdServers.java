@@ -1,12 +1,13 @@
 package sys.storage.raft.node.move;
 
+import com.google.common.collect.Maps;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import sys.storage.harness.fixtures.EtcdFlags;
 import sys.storage.harness.patience.FreePorts;
 
 /** A real etcd cluster. */
@@ -47,22 +48,22 @@ final class EtcdServers extends Servers {
 
   void restore(Path etcdutl, Path file) throws IOException {
     for (String host : site.hosts) {
-      site.run(etcdutl, identity(host), "snapshot", "restore", file.toString());
+      site.run(
+          etcdutl,
+          EtcdFlags.identity(host, dataDirectory(host), peers()),
+          "snapshot",
+          "restore",
+          file.toString());
     }
   }
 
   @Override
   Closeable start(String host) throws IOException {
-    var flags = new ArrayList<>(identity(host));
-    flags.add("--listen-peer-urls=" + peerUrl(host));
-    flags.add("--listen-client-urls=" + site.url(host, port));
+    List<String> flags = EtcdFlags.member(host, dataDirectory(host), peers(), site.url(host, port));
     flags.add("--advertise-client-urls=" + site.url(host, advertisedPort()));
     flags.add("--bcrypt-cost=4");
     if (site.plan.secure()) {
-      flags.add("--cert-file=" + site.tls.resolve("tls.crt"));
-      flags.add("--key-file=" + site.tls.resolve("tls.key"));
-      flags.add("--trusted-ca-file=" + site.tls.resolve("ca.crt"));
-      flags.add("--client-cert-auth");
+      flags.addAll(EtcdFlags.clientTls(site.tls));
     }
     flags.addAll(extraFlags);
     Closeable process = spawn(host, program, flags);
@@ -75,17 +76,7 @@ final class EtcdServers extends Servers {
     };
   }
 
-  private List<String> identity(String host) {
-    return List.of(
-        "--name=" + host,
-        "--data-dir=" + dataDirectory(host),
-        "--initial-advertise-peer-urls=" + peerUrl(host),
-        site.hosts.stream()
-            .map(peer -> peer + "=" + peerUrl(peer))
-            .collect(Collectors.joining(",", "--initial-cluster=", "")));
-  }
-
-  private String peerUrl(String host) {
-    return "http://%s:%d".formatted(host, peerPort);
+  private Map<String, String> peers() {
+    return Maps.toMap(site.hosts, host -> "http://%s:%d".formatted(host, peerPort));
   }
 }

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
-import sys.storage.harness.patience.FreePorts;
+import sys.storage.harness.fixtures.MemberLauncher;
 import sys.storage.harness.patience.Patience;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.AdminClient;
@@ -40,9 +40,7 @@ import sys.storage.raft.node.telemetry.LogSetup;
  * Unlike {@code kill -9}, that lets a write to its disk finish.
  */
 final class MemberServers extends Servers {
-  private final int clientPort = FreePorts.next();
-  private final int peerPort = FreePorts.next();
-  private final int adminPort = FreePorts.next();
+  private final MemberLauncher launcher = MemberLauncher.onFreePorts();
   private final long electionMillis =
       Math.min(2_000, Patience.stretched(Duration.ofMillis(400)).toMillis());
   private final HttpClient http;
@@ -58,7 +56,9 @@ final class MemberServers extends Servers {
     return new RunningCommand(
         site.journal,
         List.of(words),
-        Stream.of(flags, adminFlags(), site.hosts).flatMap(List::stream).toList());
+        Stream.of(flags, List.of("--admin-port=" + launcher.adminPort()), tlsFlags(), site.hosts)
+            .flatMap(List::stream)
+            .toList());
   }
 
   RunningCommand command(String... words) {
@@ -69,7 +69,8 @@ final class MemberServers extends Servers {
     var statuses = new ArrayList<NodeStatus>();
     for (String host : site.hosts) {
       var admin =
-          new AdminClient(http, URI.create(site.url(host, adminPort)), Duration.ofSeconds(10));
+          new AdminClient(
+              http, URI.create(site.url(host, launcher.adminPort())), Duration.ofSeconds(10));
       if (admin.status(false) instanceof Answer.Ok<NodeStatus>(var status)) {
         statuses.add(status);
       }
@@ -106,12 +107,8 @@ final class MemberServers extends Servers {
 
   @Override
   Closeable start(String host) throws IOException {
-    var flags = new ArrayList<>(adminFlags());
-    flags.add("--name=" + host);
-    flags.add("--bind-address=" + host);
-    flags.add("--data-dir=" + dataDirectory(host));
-    flags.add("--client-port=" + clientPort);
-    flags.add("--peer-port=" + peerPort);
+    var flags = new ArrayList<>(launcher.flags(host, host, dataDirectory(host)));
+    flags.addAll(tlsFlags());
     flags.add("--etcd-port=" + port);
     flags.add("--election-timeout-millis=" + electionMillis);
     flags.addAll(extraFlags);
@@ -124,15 +121,17 @@ final class MemberServers extends Servers {
             settings,
             MemberOptions.of(electionMillis, settings.snapshotInterval, settings.historyRevisions),
             new HostTemplatePeerAddresses(
-                PeerHosts.parse(settings.peerHost), clientPort, peerPort, adminPort, port),
+                PeerHosts.parse(settings.peerHost),
+                launcher.clientPort(),
+                launcher.peerPort(),
+                launcher.adminPort(),
+                port),
             new FailRun(site.journal));
     return member::close;
   }
 
-  private List<String> adminFlags() {
-    return site.plan.secure()
-        ? List.of("--admin-port=" + adminPort, "--tls-dir=" + site.tls)
-        : List.of("--admin-port=" + adminPort);
+  private List<String> tlsFlags() {
+    return site.plan.secure() ? List.of("--tls-dir=" + site.tls) : List.of();
   }
 
   private static void logTo(Path file) {

@@ -15,10 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bouncycastle.util.io.pem.PemObject;
+import sys.storage.harness.fixtures.MemberLauncher;
 import sys.storage.harness.patience.FreePorts;
 import sys.storage.raft.node.settings.NodeSettings;
 import sys.storage.raft.node.testing.TlsFixture;
@@ -107,13 +107,7 @@ final class Site {
 
   /** Starts a program that appends its output to {@code name.log}. */
   Process launch(String name, List<String> command) throws IOException {
-    var builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log(name).toFile()));
-    Map<String, String> variables = builder.environment();
-    variables.keySet().removeIf(it -> it.startsWith("RAFT_") || it.startsWith("ETCD"));
-    variables.put("RAFT_JAVA_HOME", System.getProperty("java.home"));
-    variables.put("JAVA_OPTS", "-XX:TieredStopAtLevel=1");
-    return builder.start();
+    return MemberLauncher.process(command, log(name)).start();
   }
 
   /** Runs a program, which must succeed. */

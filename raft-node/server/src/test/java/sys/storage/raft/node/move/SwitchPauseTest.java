@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.time.Duration;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sys.storage.harness.patience.Patience;
+import sys.storage.harness.patience.SpeedLimits;
 
 /**
  * Measures how long a switch with TLS and users interrupts a hundred clients, with each member in
@@ -14,6 +16,8 @@ import sys.storage.harness.patience.Patience;
  */
 @Tag("etcd")
 class SwitchPauseTest {
+  @AutoClose private final SpeedLimits speed = new SpeedLimits();
+
   @Test
   void aHundredClientsKeepTheirSessions() throws IOException {
     var site = new Site(new Plan(0, false, true, true, true, false, false));
@@ -35,7 +39,10 @@ class SwitchPauseTest {
           stores.etcd.killAll();
           assertThat(command.awaitExit(0)).contains("lost nothing");
         }
-        System.out.println("move: " + go.verify());
+        String summary = go.verify();
+        System.out.println("move: " + summary);
+        long millis = Long.parseLong(summary.replaceAll(".* (\\d+) ms", "$1"));
+        speed.require("the write pause", Duration.ofMillis(millis), Duration.ofSeconds(15));
       }
     }
     site.delete();

@@ -53,7 +53,7 @@ class FeedTest {
   }
 
   @Test
-  void whatComesLateFromAnEarlierRunIsDropped() throws Exception {
+  void lateDataOfAnEarlierRunIsDropped() throws Exception {
     feed.read().close();
     Consumer<Integer> earlier = feed.taker;
     try (var reader = feed.read()) {

@@ -26,7 +26,7 @@ class PodNamespaceResolverTest {
   }
 
   @Test
-  void whatTheKubeletSaysIsBelieved() throws IOException {
+  void theKubeletsNamespaceIsUsed() throws IOException {
     String text = "search staging.svc.cluster.local svc.cluster.local\nnameserver 10.96.0.10\n";
     assertThat(find("", PEERS, text))
         .isEqualTo(new MemberLocation(Optional.of("staging"), Optional.of("default")));

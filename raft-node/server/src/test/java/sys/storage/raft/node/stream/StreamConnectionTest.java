@@ -83,7 +83,7 @@ class StreamConnectionTest {
   }
 
   @Test
-  void whatWouldHaveToWaitForMemoryIsLeftToTheCaller(@TempDir Path directory) throws Exception {
+  void workThatMustWaitForMemoryIsLeftToTheCaller(@TempDir Path directory) throws Exception {
     try (RaftNode node = blankNode(directory)) {
       StreamConnection connection = connection(node);
 
@@ -120,8 +120,7 @@ class StreamConnectionTest {
   }
 
   @Test
-  void whatIsAnsweredWhileAFrameIsWrittenGoesIntoTheNextOne(@TempDir Path directory)
-      throws Exception {
+  void repliesDuringAWriteGoIntoTheNextFrame(@TempDir Path directory) throws Exception {
     try (RaftNode node = blankNode(directory)) {
       StreamConnection connection = connection(node);
 

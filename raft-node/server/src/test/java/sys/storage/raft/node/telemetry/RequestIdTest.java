@@ -107,7 +107,7 @@ class RequestIdTest extends SharedCluster {
 
   @ParameterizedTest
   @ValueSource(strings = {"two words", "a\"quote", "\t"})
-  void whatWouldConfuseALogIsNoId(String id) throws Exception {
+  void anIdThatWouldConfuseALogIsNotUsed(String id) throws Exception {
     LOG.setLevel(Level.DEBUG);
     assertThat(idIn(putAtFollower(RequestId.HEADER, id))).matches("[0-9a-f]{16}");
   }

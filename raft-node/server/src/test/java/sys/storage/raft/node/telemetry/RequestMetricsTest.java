@@ -128,7 +128,7 @@ class RequestMetricsTest extends SharedCluster {
 
   /** Each label value takes memory as long as the node runs. */
   @Test
-  void whatClientsMakeUpIsNoLabel() throws Exception {
+  void clientsCannotInventLabels() throws Exception {
     assertThat(Http.send(node().api().resolve("/kv/k"), "MADEUP", "").statusCode()).isEqualTo(405);
     MethodDescriptor<RangeRequest, ?> madeUp =
         KVGrpc.getRangeMethod().toBuilder().setFullMethodName("etcdserverpb.KV/MadeUp").build();

@@ -2,12 +2,12 @@ package sys.storage.raft.node.testing;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,11 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import sys.storage.harness.fixtures.TcpProxy;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.TestNode;
@@ -31,7 +32,7 @@ import sys.storage.raft.node.http.HttpRoute;
  */
 public final class PeerProxy implements AutoCloseable {
 
-  private final List<ServerSocket> listeners = new ArrayList<>();
+  private final List<TcpProxy> proxies = new ArrayList<>();
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
   private final Set<Flow> oversized = ConcurrentHashMap.newKeySet();
   private final Map<Flow, Long> unanswered = new ConcurrentHashMap<>();
@@ -63,18 +64,12 @@ public final class PeerProxy implements AutoCloseable {
 
   /** Returns a new port that leads to the member's peer port. */
   public int listenFor(MemberId member, int peerPort) throws IOException {
-    var listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
-    listeners.add(listener);
-    inBackground(
-        listener,
-        () -> {
-          while (!listener.isClosed()) {
-            Socket caller = listener.accept();
-            inBackground(
-                caller, () -> serve(new Connection(caller, readHead(caller), member), peerPort));
-          }
-        });
-    return listener.getLocalPort();
+    var proxy =
+        new TcpProxy(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), peerPort),
+            (caller, target) -> open(new Connection(caller, readHead(caller), member), target));
+    proxies.add(proxy);
+    return proxy.endpoint().getPort();
   }
 
   /** Closes all links, and leaves the handshakes of new links unanswered. */
@@ -88,7 +83,8 @@ public final class PeerProxy implements AutoCloseable {
 
   /** Returns whether a member has a link, or has begun the handshake of one. */
   public boolean seesLinkOf(TestNode member) {
-    return connections.stream().anyMatch(it -> it.isLink() && it.involves(member));
+    return connections.stream()
+        .anyMatch(it -> it.isLink() && it.involves(member) && !it.caller().isClosed());
   }
 
   /** Lets forwarded requests reach the leader, and holds back the leader's responses. */
@@ -149,66 +145,43 @@ public final class PeerProxy implements AutoCloseable {
     }
   }
 
-  private void serve(Connection connection, int port) throws IOException, InterruptedException {
+  private TcpProxy.Passage open(Connection connection, Socket target)
+      throws IOException, InterruptedException {
     Socket caller = connection.caller();
     if (connection.isLink() && !FeatureLevel.LEADER_LINK.isActiveAt(level)) {
       writeHead(caller, "HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
+      throw new EOFException("this release has no links");
+    }
+    connections.add(connection);
+    awaitPassage(new Flow(connection, false));
+    writeHead(target, connection.handshake());
+    String response = readHead(target);
+    writeHead(
+        caller,
+        FeatureLevel.FORWARDED_QUERIES.isActiveAt(level)
+            ? response
+            : response.replaceAll("(?i)X-Raft-Highest-Level:.*\r\n", ""));
+    return (towardCaller, bytes, inFlight) ->
+        carry(new Flow(connection, towardCaller), bytes, inFlight);
+  }
+
+  private void carry(Flow flow, byte[] bytes, BlockingQueue<TcpProxy.Chunk> inFlight)
+      throws InterruptedException {
+    if (bytes.length > largestPacketBytes && flow.connection().isLink()) {
+      oversized.add(flow);
+    }
+    awaitPassage(flow);
+    Optional<SlowPath> path = paths.apply(flow);
+    if (path.isEmpty() || bytes.length == 0) {
+      inFlight.put(new TcpProxy.Chunk(ByteBuffer.wrap(bytes), System.nanoTime()));
       return;
     }
-    var requests = new Flow(connection, false);
-    connections.add(connection);
-    try (var target = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      awaitPassage(requests);
-      writeHead(target, connection.handshake());
-      String response = readHead(target);
-      writeHead(
-          caller,
-          FeatureLevel.FORWARDED_QUERIES.isActiveAt(level)
-              ? response
-              : response.replaceAll("(?i)X-Raft-Highest-Level:.*\r\n", ""));
-      inBackground(caller, () -> copy(target, caller, new Flow(connection, true)));
-      copy(caller, target, requests);
-    } finally {
-      connections.remove(connection);
-    }
-  }
-
-  private void copy(Socket from, Socket to, Flow flow) throws IOException, InterruptedException {
-    to.setTcpNoDelay(true);
-    var buffer = new byte[16 << 10];
-    try (var arrivals = Executors.newSingleThreadExecutor(Thread.ofVirtual().factory())) {
-      while (true) {
-        int count = from.getInputStream().read(buffer);
-        if (count > largestPacketBytes && flow.connection().isLink()) {
-          oversized.add(flow);
-        }
-        awaitPassage(flow);
-        if (count < 0) {
-          return;
-        }
-        Optional<SlowPath> path = paths.apply(flow);
-        if (path.isEmpty()) {
-          to.getOutputStream().write(buffer, 0, count);
-          continue;
-        }
-        unanswered.remove(new Flow(flow.connection(), !flow.towardCaller()));
-        longestUnanswered.accumulate(unanswered.merge(flow, (long) count, Long::sum));
-        int packetBytes = path.get().packetBytes();
-        for (int start = 0; start < count; start += packetBytes) {
-          byte[] packet = Arrays.copyOfRange(buffer, start, Math.min(count, start + packetBytes));
-          long arrivalNanos = path.get().transmit(packet.length);
-          arrivals.execute(() -> deliver(packet, to, arrivalNanos));
-        }
-      }
-    }
-  }
-
-  private static void deliver(byte[] packet, Socket to, long arrivalNanos) {
-    try {
-      Thread.sleep(Duration.ofNanos(arrivalNanos - System.nanoTime()));
-      to.getOutputStream().write(packet);
-    } catch (IOException | InterruptedException _) {
-      // The receiver has disconnected, which ends the opposite flow and thereby this one.
+    unanswered.remove(new Flow(flow.connection(), !flow.towardCaller()));
+    longestUnanswered.accumulate(unanswered.merge(flow, (long) bytes.length, Long::sum));
+    int packetBytes = path.get().packetBytes();
+    for (int start = 0; start < bytes.length; start += packetBytes) {
+      byte[] packet = Arrays.copyOfRange(bytes, start, Math.min(bytes.length, start + packetBytes));
+      inFlight.put(new TcpProxy.Chunk(ByteBuffer.wrap(packet), path.get().transmit(packet.length)));
     }
   }
 
@@ -228,26 +201,9 @@ public final class PeerProxy implements AutoCloseable {
     socket.getOutputStream().write(head.getBytes(ISO_8859_1));
   }
 
-  private interface Transfer {
-    void run() throws IOException, InterruptedException;
-  }
-
-  private static void inBackground(Closeable socket, Transfer transfer) {
-    Thread.startVirtualThread(
-        () -> {
-          try (socket) {
-            transfer.run();
-          } catch (IOException | InterruptedException _) {
-            // One side has disconnected. The closed socket tells the other side.
-          }
-        });
-  }
-
   @Override
-  public void close() throws IOException {
+  public void close() {
     heal();
-    for (ServerSocket listener : listeners) {
-      listener.close();
-    }
+    proxies.forEach(TcpProxy::close);
   }
 }

@@ -1,11 +1,15 @@
 package sys.storage.raft.node.testing;
 
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
+import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
+import sys.storage.harness.fixtures.EtcdFlags;
+import sys.storage.harness.fixtures.MemberLauncher;
 import sys.storage.harness.patience.FreePorts;
 
 /** A member of an etcd cluster: the program that {@code -Detcd.bin} names. */
@@ -41,27 +45,29 @@ public record RealEtcd(Process process, String address) implements AutoCloseable
    */
   public static RealEtcd start(
       Path directory, String name, int clientPort, Map<String, Integer> peers) throws IOException {
-    String address = "127.0.0.1:" + clientPort;
-    String peer = "http://127.0.0.1:" + peers.get(name);
-    String cluster =
-        peers.entrySet().stream()
-            .map(it -> it.getKey() + "=http://127.0.0.1:" + it.getValue())
-            .collect(Collectors.joining(","));
-    Process process =
-        new ProcessBuilder(
-                program().toString(),
-                "--name=" + name,
-                "--data-dir=" + directory.resolve("etcd-" + name),
-                "--listen-client-urls=http://" + address,
-                "--advertise-client-urls=http://" + address,
-                "--listen-peer-urls=" + peer,
-                "--initial-advertise-peer-urls=" + peer,
-                "--initial-cluster=" + cluster,
-                "--unsafe-no-fsync")
-            .redirectErrorStream(true)
-            .redirectOutput(directory.resolve("etcd-" + name + ".log").toFile())
-            .start();
-    return new RealEtcd(process, address);
+    return start(
+        directory, name, "http://127.0.0.1:" + clientPort, peers, List.of("--unsafe-no-fsync"));
+  }
+
+  /** Starts a cluster of one member with further flags. */
+  public static RealEtcd start(Path directory, String url, List<String> flags) throws IOException {
+    return start(directory, "default", url, Map.of("default", FreePorts.next()), flags);
+  }
+
+  private static RealEtcd start(
+      Path directory, String name, String url, Map<String, Integer> peers, List<String> flags)
+      throws IOException {
+    List<String> command =
+        EtcdFlags.member(
+            name,
+            directory.resolve("etcd-" + name),
+            Maps.transformValues(peers, port -> "http://127.0.0.1:" + port),
+            url);
+    command.addFirst(program().toString());
+    command.addAll(flags);
+    return new RealEtcd(
+        MemberLauncher.process(command, directory.resolve("etcd-" + name + ".log")).start(),
+        URI.create(url).getAuthority());
   }
 
   @Override

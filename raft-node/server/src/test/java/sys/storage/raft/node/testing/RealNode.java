@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import sys.storage.harness.patience.FreePorts;
+import sys.storage.harness.fixtures.MemberLauncher;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.AdminClient;
 import sys.storage.raft.client.admin.NodeStatus;
@@ -26,18 +26,11 @@ public final class RealNode implements AutoCloseable {
   private static final Duration START = Duration.ofSeconds(30);
 
   private final String address;
-  private final Ports ports;
+  private final MemberLauncher ports;
   private final Path output;
   private final Process process;
 
-  /** Free on all loopback addresses when it was looked. */
-  public record Ports(int client, int peer, int admin) {
-    public static Ports free() {
-      return new Ports(FreePorts.next(), FreePorts.next(), FreePorts.next());
-    }
-  }
-
-  private RealNode(String address, Ports ports, Path output, Process process) {
+  private RealNode(String address, MemberLauncher ports, Path output, Process process) {
     this.address = address;
     this.ports = ports;
     this.output = output;
@@ -49,27 +42,18 @@ public final class RealNode implements AutoCloseable {
    * @param shell what the shell does before it becomes the node
    */
   public static RealNode start(
-      int number, Path root, Ports ports, String shell, Map<String, String> variables)
+      int number, Path root, MemberLauncher ports, String shell, Map<String, String> variables)
       throws IOException {
     String address = "127.0.7." + number;
     Path output = root.resolve(number + ".log");
     var command = new ArrayList<>(List.of("/bin/sh", "-c", shell + " exec \"$@\"", "sh"));
-    command.addAll(
-        List.of(
-            Path.of(System.getProperty("project.root", "../.."), "bin", "raft-node").toString(),
-            "--name=" + number,
-            "--peer-host=127.0.7.{name}",
-            "--bind-address=" + address,
-            "--data-dir=" + root.resolve(Integer.toString(number)),
-            "--client-port=" + ports.client(),
-            "--peer-port=" + ports.peer(),
-            "--admin-port=" + ports.admin()));
-    var builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
-    builder.environment().keySet().removeIf(name -> name.startsWith("RAFT_"));
-    builder.environment().put("RAFT_JAVA_HOME", System.getProperty("java.home"));
+    command.add(
+        Path.of(System.getProperty("project.root", "../.."), "bin", "raft-node").toString());
+    command.add("--peer-host=127.0.7.{name}");
+    String name = Integer.toString(number);
+    command.addAll(ports.flags(name, address, root.resolve(name)));
+    ProcessBuilder builder = MemberLauncher.process(command, output);
     builder.environment().put("RAFT_HEAP", "96m");
-    builder.environment().put("JAVA_OPTS", "-XX:TieredStopAtLevel=1");
     // Test classes run in parallel on the same addresses, and would compete for port 2379.
     builder.environment().put("RAFT_ETCD_PORT", "0");
     builder.environment().putAll(variables);
@@ -77,13 +61,13 @@ public final class RealNode implements AutoCloseable {
   }
 
   public URI api() {
-    return URI.create("http://%s:%d".formatted(address, ports.client()));
+    return URI.create("http://%s:%d".formatted(address, ports.clientPort()));
   }
 
   public AdminClient admin() {
     return new AdminClient(
         TestNode.HTTP,
-        URI.create("http://%s:%d".formatted(address, ports.admin())),
+        URI.create("http://%s:%d".formatted(address, ports.adminPort())),
         Duration.ofMinutes(2));
   }
 

@@ -17,6 +17,7 @@ import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sys.storage.harness.fixtures.EtcdFlags;
 import sys.storage.harness.patience.FreePorts;
 import sys.storage.harness.seeds.TestSeed;
 import sys.storage.raft.client.tls.Authorities;
@@ -109,25 +110,9 @@ class CertificateDirectoriesTest {
       directories.write(directory, usable.files());
       int port = FreePorts.next();
       String url = "https://%s:%d".formatted(CertificateDirectories.HOST, port);
-      String peer = "http://127.0.0.1:" + FreePorts.next();
-      Process process =
-          new ProcessBuilder(
-                  RealEtcd.program().toAbsolutePath().toString(),
-                  "--data-dir=etcd",
-                  "--listen-client-urls=" + url,
-                  "--advertise-client-urls=" + url,
-                  "--listen-peer-urls=" + peer,
-                  "--initial-advertise-peer-urls=" + peer,
-                  "--initial-cluster=default=" + peer,
-                  "--heartbeat-interval=10",
-                  "--election-timeout=100",
-                  "--cert-file=tls.crt",
-                  "--key-file=tls.key",
-                  "--trusted-ca-file=ca.crt")
-              .directory(directory.toFile())
-              .redirectError(directory.resolve("etcd.log").toFile())
-              .start();
-      try (var _ = new RealEtcd(process, url)) {
+      var flags = new ArrayList<>(EtcdFlags.clientTls(directory));
+      flags.addAll(List.of("--heartbeat-interval=10", "--election-timeout=100"));
+      try (var _ = RealEtcd.start(directory, url, flags)) {
         await("etcd serves " + usable.files())
             .atMost(TestCluster.PATIENCE)
             .ignoreExceptionsInstanceOf(IOException.class)

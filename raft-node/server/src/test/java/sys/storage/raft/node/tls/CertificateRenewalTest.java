@@ -21,6 +21,7 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sys.storage.harness.fixtures.MemberLauncher;
 import sys.storage.harness.patience.FreePorts;
 import sys.storage.harness.seeds.TestSeed;
 import sys.storage.raft.client.Answer;
@@ -42,7 +43,7 @@ class CertificateRenewalTest {
   private static final Duration RELOAD = Duration.ofSeconds(10);
 
   private final CertificateDirectories directories = new CertificateDirectories(TestSeed.VALUE);
-  private final RealNode.Ports ports = RealNode.Ports.free();
+  private final MemberLauncher ports = MemberLauncher.onFreePorts();
   private final int etcdPort = FreePorts.next();
   private final Path home;
   private final Path directory;
@@ -90,7 +91,8 @@ class CertificateRenewalTest {
 
   private void bootstrap() throws IOException {
     try (HttpClient http = TlsFixture.http(Authorities.trust(root))) {
-      var admin = new AdminClient(http, URI.create("https://" + HOST + ":" + ports.admin()), START);
+      var admin =
+          new AdminClient(http, URI.create("https://" + HOST + ":" + ports.adminPort()), START);
       await().atMost(START).until(() -> admin.status(false) instanceof Answer.Ok<NodeStatus>);
       ok(
           admin.bootstrap(
@@ -115,7 +117,7 @@ class CertificateRenewalTest {
               () -> {
                 assertServes(next);
                 assertThat(refusals()).isEmpty();
-                assertThat(get(ports.admin(), "/admin/status")).doesNotContain("fileProblem");
+                assertThat(get(ports.adminPort(), "/admin/status")).doesNotContain("fileProblem");
               });
     } catch (Exception | AssertionError e) {
       throw new AssertionError(member.output(), e);
@@ -134,18 +136,19 @@ class CertificateRenewalTest {
                   .singleElement()
                   .asString()
                   .contains("file=\"%s\",reason=\"%s\"".formatted(defect.file, defect.reason));
-              assertThat(get(ports.admin(), "/admin/status")).contains("\"fileProblem\":\"" + file);
+              assertThat(get(ports.adminPort(), "/admin/status"))
+                  .contains("\"fileProblem\":\"" + file);
             });
   }
 
   private void assertServes(Usable files) throws IOException {
-    for (int port : List.of(ports.client(), ports.admin(), etcdPort)) {
+    for (int port : List.of(ports.clientPort(), ports.adminPort(), etcdPort)) {
       assertThat(served(root, port)).isEqualTo(files.certificate());
     }
   }
 
   private List<String> refusals() throws Exception {
-    return get(ports.client(), "/metrics")
+    return get(ports.clientPort(), "/metrics")
         .lines()
         .filter(it -> it.startsWith("raft_file_refused") && !it.endsWith(" 0.0"))
         .toList();

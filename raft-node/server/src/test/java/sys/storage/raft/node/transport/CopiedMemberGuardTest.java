@@ -156,7 +156,7 @@ class CopiedMemberGuardTest {
 
   /** A rolling update ends with the feature level: a copy of old pods is kept out from then on. */
   @Test
-  void whoNamesNoPlaceIsLetInUntilAllMembersDo() throws Exception {
+  void aPeerWithoutAPlaceIsAdmittedUntilAllMembersNameOne() throws Exception {
     Peer a = member(A, "default");
     openAsEarlierReleases(a).abort();
     allNameTheirs.set(true);
@@ -196,7 +196,7 @@ class CopiedMemberGuardTest {
   }
 
   @Test
-  void whoIsRefusedIsToldWhy() throws Exception {
+  void aRefusedPeerIsToldWhy() throws Exception {
     Peer a = member(A, "default");
     var connector =
         new PeerConnector(

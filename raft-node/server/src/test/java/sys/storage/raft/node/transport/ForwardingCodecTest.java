@@ -62,7 +62,7 @@ class ForwardingCodecTest {
   }
 
   @Test
-  void whatIsNoWholeFrameIsRefused() {
+  void anIncompleteFrameIsRefused() {
     byte[] ask = encode(new ForwardedRequest(7, ForwardedRequest.Kind.EXECUTE, COMMAND));
     byte[] answer = encode(ForwardedResponse.of(9, 2, new CommandResult.Executed(5, COMMAND)));
     for (int length = 1; length < ask.length; length++) {

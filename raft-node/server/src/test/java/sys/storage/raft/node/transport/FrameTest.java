@@ -67,7 +67,7 @@ class FrameTest {
 
   @ParameterizedTest
   @MethodSource("everyKind")
-  void whatIsWrittenIsRead(Message message) throws MalformedFrameException {
+  void aWrittenFrameIsReadBack(Message message) throws MalformedFrameException {
     assertThat(read(frame(message))).containsExactly(message);
   }
 

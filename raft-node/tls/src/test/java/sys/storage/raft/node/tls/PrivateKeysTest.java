@@ -56,7 +56,7 @@ class PrivateKeysTest {
   }
 
   @Test
-  void whatIsNoKeyIsSaidSo() throws GeneralSecurityException, IOException {
+  void anInvalidKeyIsReported() throws GeneralSecurityException, IOException {
     KeyPair keys = keys("EC");
     String pem = TestAuthority.pem(keys.getPrivate());
     for (String text :

@@ -6,16 +6,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import sys.storage.harness.lab.bench.BenchOptions.Part;
 import sys.storage.harness.lab.cluster.Cluster;
 import sys.storage.harness.lab.cluster.Members;
 import sys.storage.harness.lab.cluster.StepFailed;
-import sys.storage.harness.lab.compare.LargeStores;
 import sys.storage.harness.lab.compare.NewClusters;
 import sys.storage.harness.lab.compare.RealControlPlane;
 import sys.storage.harness.lab.compare.Rivals;
-import sys.storage.harness.lab.compare.StorePairs;
+import sys.storage.harness.lab.compare.StoreStarter;
 import sys.storage.harness.lab.laboratory.Laboratory;
 import sys.storage.harness.lab.laboratory.LaboratoryException;
 import sys.storage.harness.lab.terminal.Ink;
@@ -32,10 +30,7 @@ public final class Bench {
   private final Path projectRoot;
   private final Terminal terminal;
   private final BenchOptions options;
-  private final Optional<NewClusters> newClusters;
-  private final Optional<Rivals> rivals;
-  private final Optional<StorePairs> pairs;
-  private final Optional<LargeStores> largeStores;
+  private final StoreStarter stores;
   private final OwnClusters ownClusters;
 
   /**
@@ -51,26 +46,24 @@ public final class Bench {
     this.options = options;
     this.projectRoot = projectRoot;
     this.ownClusters = new OwnClusters(laboratory, options.resource());
-    Path stores = laboratory.home().directory().resolve("compare");
-    this.pairs =
-        options.parts().contains(Part.WORKLOADS)
-            ? Optional.of(new StorePairs(projectRoot, stores))
-            : Optional.empty();
-    if (options.parts().contains(Part.CONTROL_PLANE)) {
+    this.stores = new StoreStarter(projectRoot, laboratory.home().directory().resolve("compare"));
+    options.parts().forEach(this::requirePrograms);
+  }
+
+  /** Reports a missing program before anything has been measured. */
+  private void requirePrograms(Part part) {
+    if (part == Part.CONTROL_PLANE) {
       RealControlPlane.requirePrograms();
     }
-    this.newClusters =
-        options.parts().contains(Part.ORDINARY) || options.parts().contains(Part.CONTROL_PLANE)
-            ? Optional.of(new NewClusters(projectRoot, stores, options.stores()))
-            : Optional.empty();
-    this.largeStores =
-        options.parts().contains(Part.LARGE)
-            ? Optional.of(new LargeStores(projectRoot, stores, options.stores()))
-            : Optional.empty();
-    this.rivals =
-        options.parts().contains(Part.COMPARE)
-            ? Optional.of(new Rivals(projectRoot, stores))
-            : Optional.empty();
+    if (part == Part.ORDINARY || part == Part.CONTROL_PLANE || part == Part.LARGE) {
+      options.stores().forEach(stores::programOf);
+    }
+    if (part == Part.WORKLOADS || part == Part.COMPARE) {
+      stores.programOf(StoreStarter.Kind.ETCD);
+    }
+    if (part == Part.COMPARE) {
+      Rivals.h2load();
+    }
   }
 
   /**
@@ -86,27 +79,27 @@ public final class Bench {
                 .formatted(
                     options.single() ? "one member" : "three members", environment.processors()));
     var results = new Results(options.directory(), environment, options.quick());
-    if (pairs.isPresent()) {
+    if (options.parts().contains(Part.WORKLOADS)) {
       begin(Part.WORKLOADS);
-      new Workloads(pairs.get(), terminal, results, options).run();
+      new Workloads(stores, terminal, results, options).run();
     }
     if (options.parts().contains(Part.ORDINARY)) {
       begin(Part.ORDINARY);
       new SideBySide(Part.ORDINARY, terminal, results)
-          .run(options, newClusters.orElseThrow()::underLightLoad);
+          .run(options, new NewClusters(stores)::underLightLoad);
     }
     if (options.parts().contains(Part.CONTROL_PLANE)) {
       begin(Part.CONTROL_PLANE);
       new SideBySide(Part.CONTROL_PLANE, terminal, results)
-          .run(options, newClusters.orElseThrow()::underControlPlane);
+          .run(options, new NewClusters(stores)::underControlPlane);
     }
-    if (largeStores.isPresent()) {
+    if (options.parts().contains(Part.LARGE)) {
       begin(Part.LARGE);
-      new Large(largeStores.get(), terminal, results, options).run();
+      new Large(stores, terminal, results, options).run();
     }
-    if (rivals.isPresent()) {
+    if (options.parts().contains(Part.COMPARE)) {
       begin(Part.COMPARE);
-      new Comparison(rivals.get(), terminal, results).run(options);
+      new Comparison(new Rivals(stores), terminal, results).run(options);
     }
     List<Part> parts = new ArrayList<>(options.parts());
     parts.removeAll(
@@ -164,10 +157,7 @@ public final class Bench {
 
   /** Stops everything that the benchmarks have started. Thread-safe. */
   public void stop() {
-    pairs.ifPresent(StorePairs::close);
-    newClusters.ifPresent(NewClusters::close);
-    largeStores.ifPresent(LargeStores::close);
-    rivals.ifPresent(Rivals::close);
+    stores.close();
     try {
       // The local test cluster is stopped as a whole, which keeps the logs of a failed run.
       if (laboratory.ground() == Laboratory.Ground.CURRENT) {

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import sys.storage.harness.lab.compare.LargeStores;
+import sys.storage.harness.lab.compare.StoreStarter;
 
 /**
  * The options of a benchmark run.
@@ -32,7 +32,7 @@ public record BenchOptions(
     Duration delay,
     int switches,
     int megabytes,
-    List<LargeStores.Kind> stores,
+    List<StoreStarter.Kind> stores,
     boolean single) {
 
   /** A benchmark that can be run on its own. */

@@ -42,7 +42,7 @@ final class Comparison {
   void run(BenchOptions options) throws IOException, InterruptedException {
     Duration writeTime = Duration.ofSeconds(options.quick() ? 5 : 10);
     Duration readTime = writeTime.dividedBy(2);
-    try (rivals) {
+    try (var _ = rivals.stores().begin()) {
       terminal.progress("  starting the stores …");
       List<Contender> contenders = rivals.start();
       for (Contender contender : contenders) {

@@ -14,9 +14,9 @@ import java.util.function.ObjDoubleConsumer;
 import sys.storage.harness.lab.cluster.StepFailed;
 import sys.storage.harness.lab.compare.Figure;
 import sys.storage.harness.lab.compare.HttpStore;
-import sys.storage.harness.lab.compare.LargeStores;
-import sys.storage.harness.lab.compare.LargeStores.Kind;
 import sys.storage.harness.lab.compare.RaftStore;
+import sys.storage.harness.lab.compare.StoreStarter;
+import sys.storage.harness.lab.compare.StoreStarter.Kind;
 import sys.storage.harness.lab.laboratory.BackgroundProcess;
 import sys.storage.harness.lab.laboratory.LaboratoryException;
 import sys.storage.harness.lab.terminal.Terminal;
@@ -41,14 +41,14 @@ final class Large {
 
   private static final int KEYS_PER_MEGABYTE = (1 << 20) / LargeLoad.VALUE_BYTES;
 
-  private final LargeStores stores;
+  private final StoreStarter stores;
   private final Terminal terminal;
   private final Results results;
   private final BenchOptions options;
   private final LargeTable table = new LargeTable();
   private final List<Figure> measured = new ArrayList<>();
 
-  Large(LargeStores stores, Terminal terminal, Results results, BenchOptions options) {
+  Large(StoreStarter stores, Terminal terminal, Results results, BenchOptions options) {
     this.stores = stores;
     this.terminal = terminal;
     this.results = results;
@@ -59,7 +59,8 @@ final class Large {
     try {
       for (Kind kind : options.stores()) {
         try (HttpStore store =
-            stores.start(kind, options.megabytes(), options.single() ? 1 : HttpStore.MEMBERS)) {
+            stores.startLarge(
+                kind, options.megabytes(), options.single() ? 1 : HttpStore.MEMBERS)) {
           measure(store, (row, value) -> report(kind, store.name(), row, value));
         }
       }

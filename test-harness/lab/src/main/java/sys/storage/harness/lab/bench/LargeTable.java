@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import sys.storage.harness.lab.compare.LargeStores.Kind;
+import sys.storage.harness.lab.compare.StoreStarter.Kind;
 import sys.storage.harness.lab.picture.Bars;
 
 /** Sets the figures of both stores side by side. Any figure may be missing. */

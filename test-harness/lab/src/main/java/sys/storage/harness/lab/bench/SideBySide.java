@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import sys.storage.harness.lab.bench.BenchOptions.Part;
 import sys.storage.harness.lab.compare.Figure;
-import sys.storage.harness.lab.compare.LargeStores.Kind;
+import sys.storage.harness.lab.compare.StoreStarter.Kind;
 import sys.storage.harness.lab.picture.Bars;
 import sys.storage.harness.lab.terminal.Terminal;
 

@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import sys.storage.harness.lab.compare.CostGrowth;
 import sys.storage.harness.lab.compare.LoadedStore;
-import sys.storage.harness.lab.compare.StorePairs;
+import sys.storage.harness.lab.compare.StorePair;
+import sys.storage.harness.lab.compare.StoreStarter;
 import sys.storage.harness.lab.compare.Workload;
 import sys.storage.harness.lab.picture.Bars;
 import sys.storage.harness.lab.terminal.Terminal;
@@ -23,7 +24,7 @@ final class Workloads {
   private static final int ROUNDS = 7;
   private static final int QUICK_ROUNDS = 2;
 
-  private final StorePairs pairs;
+  private final StoreStarter stores;
   private final Terminal terminal;
   private final Results results;
   private final BenchOptions options;
@@ -40,15 +41,15 @@ final class Workloads {
     }
   }
 
-  Workloads(StorePairs pairs, Terminal terminal, Results results, BenchOptions options) {
-    this.pairs = pairs;
+  Workloads(StoreStarter stores, Terminal terminal, Results results, BenchOptions options) {
+    this.stores = stores;
     this.terminal = terminal;
     this.results = results;
     this.options = options;
   }
 
   void run() throws IOException, InterruptedException {
-    try (pairs) {
+    try (var _ = stores.begin()) {
       for (int run = 0; run < options.runs(); run++) {
         LoadedStore warm = compare(false);
         terminal.progress("  measuring with idle clients, many leases and many keys …");
@@ -71,7 +72,7 @@ final class Workloads {
   /** Runs all rounds on a new pair of clusters, and returns the RaftCluster. */
   private LoadedStore compare(boolean secure) throws IOException, InterruptedException {
     terminal.progress("  starting both stores and warming up, about a minute …");
-    StorePairs.Pair pair = pairs.start(secure);
+    StorePair pair = StorePair.start(stores, secure);
     pair.ours().measure(Workload.WARM_UP);
     for (int round = 1; round <= rounds(); round++) {
       for (Workload workload : Workload.ROUND) {

@@ -20,9 +20,9 @@ import sys.storage.harness.lab.bench.Bench;
 import sys.storage.harness.lab.bench.BenchOptions;
 import sys.storage.harness.lab.bench.BenchOptions.Part;
 import sys.storage.harness.lab.cluster.StepFailed;
-import sys.storage.harness.lab.compare.LargeStores;
 import sys.storage.harness.lab.compare.Rivals;
-import sys.storage.harness.lab.compare.StorePairs;
+import sys.storage.harness.lab.compare.StorePair;
+import sys.storage.harness.lab.compare.StoreStarter;
 import sys.storage.harness.lab.laboratory.Laboratory;
 import sys.storage.harness.lab.terminal.Terminal;
 
@@ -54,7 +54,7 @@ import sys.storage.harness.lab.terminal.Terminal;
           + " Simulated kubelets run 3,000 pods on 300 Kubernetes nodes. A run takes over four"
           + " minutes per store. It needs etcd 3.6 or later (or ETCD_BIN), and KUBE_BIN_DIR: a"
           + " directory with kube-apiserver, kube-controller-manager and kube-scheduler.",
-      "'ordinary' and 'control-plane' measure another release if NODE_BIN names its bin/raft-node.",
+      "The comparisons with etcd measure another release if NODE_BIN names its bin/raft-node.",
       "'large' compares with etcd on gigabytes of data under a light load: disk writes, latency,"
           + " lists, restarts and memory. It also measures a snapshot cycle, and scales 3 -> 5 -> 3."
           + " It runs once, and needs Linux and etcd (or ETCD_BIN).",
@@ -150,7 +150,7 @@ final class BenchCommand implements Callable<Integer> {
       description =
           "Stores that ordinary, control-plane and large measure. Only large follows their order"
               + " (default: ${DEFAULT-VALUE}).")
-  private List<LargeStores.Kind> stores = new ArrayList<>();
+  private List<StoreStarter.Kind> stores = new ArrayList<>();
 
   @Option(
       names = "--output",
@@ -244,7 +244,7 @@ final class BenchCommand implements Callable<Integer> {
     if (!quick && !compares) {
       terminal.line("skipping ordinary and compare: etcd or h2load is not installed");
     }
-    boolean workloads = !quick && StorePairs.areAvailable(Place.root());
+    boolean workloads = !quick && StorePair.isAvailable(Place.root());
     if (!quick && !workloads) {
       terminal.line("skipping workloads: etcd or its benchmark program is missing");
     }

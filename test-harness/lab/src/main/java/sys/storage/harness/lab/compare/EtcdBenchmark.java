@@ -40,11 +40,11 @@ final class EtcdBenchmark {
   }
 
   private static Optional<Path> installed() {
-    return Rivals.program(VARIABLE, "etcd-benchmark");
+    return StoreStarter.program(VARIABLE, "etcd-benchmark");
   }
 
   private static Optional<Path> go() {
-    return Rivals.program("GO_BIN", "go");
+    return StoreStarter.program("GO_BIN", "go");
   }
 
   /**

@@ -16,13 +16,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import sys.storage.harness.fixtures.EtcdFlags;
 import sys.storage.harness.lab.laboratory.BackgroundProcess;
 import sys.storage.harness.lab.laboratory.LabHome;
 import sys.storage.harness.lab.laboratory.Launcher;
@@ -50,10 +50,6 @@ final class EtcdStore implements HttpStore {
   private Optional<Member> leader = Optional.empty();
   private String version = "";
 
-  EtcdStore(Path program, LabHome home, Optional<LoopbackCertificate> certificate) {
-    this(List.of(program.toString()), home, certificate);
-  }
-
   /** Prepares a cluster whose members start with the given program and flags. */
   EtcdStore(List<String> program, LabHome home, Optional<LoopbackCertificate> certificate) {
     this.certificate = certificate;
@@ -66,32 +62,23 @@ final class EtcdStore implements HttpStore {
   @Override
   public void start(int size) throws IOException {
     home.create();
-    List<Integer> ports = IntStream.range(0, 2 * size).mapToObj(_ -> FreePorts.next()).toList();
-    List<String> peers = ports.subList(size, 2 * size).stream().map(this::address).toList();
-    String cluster =
+    Map<String, String> peers =
         IntStream.range(0, size)
-            .mapToObj(number -> name(number) + "=" + peers.get(number))
-            .collect(Collectors.joining(","));
+            .boxed()
+            .collect(Collectors.toMap(EtcdStore::name, _ -> address(FreePorts.next())));
     for (int number = 0; number < size; number++) {
-      members.add(start(number, address(ports.get(number)), peers.get(number), cluster));
+      members.add(start(number, address(FreePorts.next()), peers));
     }
     for (Member member : members) {
       Waiting.until("member of etcd", member.process(), LIMIT, () -> findLeader(member));
     }
   }
 
-  private Member start(int number, String client, String peer, String cluster) {
+  private Member start(int number, String client, Map<String, String> peers) {
     var command = new ArrayList<>(program);
-    Collections.addAll(
-        command,
-        "--name=" + name(number),
-        "--data-dir=" + home.directory().resolve(name(number)),
-        "--log-level=error",
-        "--listen-client-urls=" + client,
-        "--advertise-client-urls=" + client,
-        "--listen-peer-urls=" + peer,
-        "--initial-advertise-peer-urls=" + peer,
-        "--initial-cluster=" + cluster);
+    command.addAll(
+        EtcdFlags.member(name(number), home.directory().resolve(name(number)), peers, client));
+    command.add("--log-level=error");
     certificate.ifPresent(it -> command.addAll(tlsFlags(it.directory())));
     return new Member(launcher.start(name(number), command, Map.of()), URI.create(client), command);
   }

@@ -24,15 +24,6 @@ public final class RaftStore implements HttpStore {
   private final LocalMembers members;
   private final List<LocalMembers.Node> nodes = new ArrayList<>();
 
-  /**
-   * Prepares the cluster without starting it.
-   *
-   * @param node the program that starts a member
-   */
-  RaftStore(Path node, LabHome home, Optional<LoopbackCertificate> certificate) {
-    this(List.of(node.toString()), home, certificate);
-  }
-
   /** Prepares a cluster whose members start with the given command. */
   RaftStore(List<String> command, LabHome home, Optional<LoopbackCertificate> certificate) {
     this.members = new LocalMembers(command, home, certificate);

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import sys.storage.harness.kubernetes.machine.ProcessorUse;
 import sys.storage.harness.lab.check.AcknowledgedWrites;
 import sys.storage.harness.lab.check.Convergence;
 import sys.storage.harness.lab.check.RealTimeOrder;
@@ -28,6 +27,7 @@ import sys.storage.harness.lab.load.Load;
 import sys.storage.harness.lab.load.UnreadableStateException;
 import sys.storage.harness.lab.terminal.Ink;
 import sys.storage.harness.lab.terminal.Terminal;
+import sys.storage.harness.patience.ProcessorUse;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 
 /**

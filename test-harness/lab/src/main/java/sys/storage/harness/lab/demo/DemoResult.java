@@ -10,6 +10,7 @@ import sys.storage.harness.lab.figures.Pauses;
 import sys.storage.harness.lab.figures.Throughput;
 import sys.storage.harness.lab.figures.Window;
 import sys.storage.harness.lab.history.Operation;
+import sys.storage.harness.patience.ProcessorUse;
 
 /**
  * The result of the demo.
@@ -37,9 +38,6 @@ public record DemoResult(
   private static final double DEMO_SECONDS = 180;
   private static final double WRITES_PER_SECOND = 1_500;
 
-  /** The targets allow for other processes that use up to this share of the CPU time. */
-  private static final double MOST_USED_BY_OTHERS = 0.2;
-
   public DemoResult {
     steps = List.copyOf(steps);
     operations = List.copyOf(operations);
@@ -53,7 +51,7 @@ public record DemoResult(
 
   /** Returns whether other processes used so much CPU time that a missed target means nothing. */
   boolean machineWasBusy() {
-    return measured.processor().filter(it -> it.othersShare() > MOST_USED_BY_OTHERS).isPresent();
+    return measured.processor().filter(ProcessorUse.Seen::wasBusy).isPresent();
   }
 
   /** Returns the measurements with their targets. Omits those of steps that did not complete. */

@@ -2,7 +2,6 @@ package sys.storage.harness.lab.demo;
 
 import java.util.Locale;
 import java.util.Optional;
-import sys.storage.harness.kubernetes.machine.ProcessorUse;
 import sys.storage.harness.lab.check.AcknowledgedWrites;
 import sys.storage.harness.lab.check.Verdict;
 import sys.storage.harness.lab.figures.Figure;
@@ -16,6 +15,7 @@ import sys.storage.harness.lab.terminal.Sparkline;
 import sys.storage.harness.lab.terminal.Table;
 import sys.storage.harness.lab.terminal.Table.Cell;
 import sys.storage.harness.lab.terminal.Terminal;
+import sys.storage.harness.patience.ProcessorUse;
 
 /** Prints the result of the demo: timeline, load, measurements, checks and a closing sentence. */
 public final class Report {

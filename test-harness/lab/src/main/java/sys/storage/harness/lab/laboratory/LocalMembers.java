@@ -7,12 +7,13 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import sys.storage.harness.fixtures.MemberLauncher;
 import sys.storage.harness.patience.FreePorts;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.AdminClient;
@@ -42,7 +43,8 @@ public final class LocalMembers implements AutoCloseable {
   private final Launcher launcher;
   private final Optional<LoopbackCertificate> certificate;
   private final HttpClient http;
-  private final Ports ports = Ports.free();
+  private final MemberLauncher ports = MemberLauncher.onFreePorts();
+  private final int etcdPort = FreePorts.next();
   private final List<Node> nodes = new ArrayList<>();
 
   /**
@@ -75,7 +77,7 @@ public final class LocalMembers implements AutoCloseable {
       throws IOException {
     home.create();
 
-    int members = ports.areFreeOn(address(size)) ? size : 1;
+    int members = hasAddress(address(size)) ? size : 1;
     for (int number = 1; number <= members; number++) {
       nodes.add(launch(number, environment.apply(number)));
     }
@@ -97,8 +99,12 @@ public final class LocalMembers implements AutoCloseable {
 
   /** The flags with which {@code raft-node voters} finds these members. */
   public List<String> addressFlags() {
-    var flags =
-        new ArrayList<>(List.of("--peer-host=127.0.0.{name}", "--admin-port=" + ports.admin()));
+    return Stream.concat(Stream.of("--admin-port=" + ports.adminPort()), peerFlags().stream())
+        .toList();
+  }
+
+  private List<String> peerFlags() {
+    var flags = new ArrayList<>(List.of("--peer-host=127.0.0.{name}"));
     certificate.ifPresent(it -> flags.add("--tls-dir=" + it.directory()));
     return flags;
   }
@@ -107,21 +113,16 @@ public final class LocalMembers implements AutoCloseable {
   public Node launch(int number, Map<String, String> environment) {
     String address = address(number);
     var words = new ArrayList<>(command);
-    Collections.addAll(
-        words,
-        "--name=" + number,
-        "--bind-address=" + address,
-        "--data-dir=" + home.directory().resolve("data-" + number),
-        "--client-port=" + ports.api(),
-        "--etcd-port=" + ports.etcd(),
-        "--peer-port=" + ports.peers());
-    words.addAll(addressFlags());
+    words.addAll(
+        ports.flags(Integer.toString(number), address, home.directory().resolve("data-" + number)));
+    words.add("--etcd-port=" + etcdPort);
+    words.addAll(peerFlags());
     String host = (certificate.isPresent() ? "https://" : "http://") + address + ":";
     return new Node(
         launcher.start(name(number), words, environment),
-        URI.create(host + ports.api()),
-        URI.create(host + ports.etcd()),
-        new AdminClient(http, URI.create(host + ports.admin()), TIMEOUT));
+        URI.create(host + ports.clientPort()),
+        URI.create(host + etcdPort),
+        new AdminClient(http, URI.create(host + ports.adminPort()), TIMEOUT));
   }
 
   /** Returns once the member answers on its admin port. */
@@ -141,20 +142,13 @@ public final class LocalMembers implements AutoCloseable {
     return "127.0.0." + number;
   }
 
-  private record Ports(int api, int peers, int admin, int etcd) {
-
-    static Ports free() {
-      return new Ports(FreePorts.next(), FreePorts.next(), FreePorts.next(), FreePorts.next());
-    }
-
-    /** Returns whether the machine has the address at all. macOS has only 127.0.0.1. */
-    boolean areFreeOn(String address) {
-      try (var socket = new ServerSocket()) {
-        socket.bind(new InetSocketAddress(address, api));
-        return true;
-      } catch (IOException _) {
-        return false;
-      }
+  /** macOS has only 127.0.0.1. */
+  private static boolean hasAddress(String address) {
+    try (var socket = new ServerSocket()) {
+      socket.bind(new InetSocketAddress(address, 0));
+      return true;
+    } catch (IOException _) {
+      return false;
     }
   }
 }

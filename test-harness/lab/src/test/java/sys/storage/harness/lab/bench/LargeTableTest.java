@@ -3,7 +3,7 @@ package sys.storage.harness.lab.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import sys.storage.harness.lab.compare.LargeStores.Kind;
+import sys.storage.harness.lab.compare.StoreStarter.Kind;
 
 class LargeTableTest {
 

@@ -39,7 +39,7 @@ class JudgementTest {
   }
 
   @Test
-  void whatOneCopyAnswersIsLinearizable() throws IOException {
+  void theAnswersOfOneCopyAreLinearizable() throws IOException {
     get("a", 1);
     putIf("a", "b", 2);
     putIf("a", "c", NOT_APPLIED);

@@ -65,7 +65,7 @@ class WatchGuaranteesTest {
   }
 
   @Test
-  void whatNobodyHasWrittenIsNoticed() {
+  void anEventWithoutAWriteIsNoticed() {
     assertThat(violations(watch("a", FIRST, at(3, "other"), LAST)))
         .containsExactly("a shows k=other at revision 3, which no client wrote");
     assertThat(violations()).containsExactly("no watch delivered an event");

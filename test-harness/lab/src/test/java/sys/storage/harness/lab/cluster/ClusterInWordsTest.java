@@ -12,7 +12,7 @@ import sys.storage.raftcluster.api.RaftClusterStatus;
 class ClusterInWordsTest {
 
   @Test
-  void whatKeepsAClusterFromBeingReadyIsASentence() {
+  void anUnreadyClusterIsExplainedInASentence() {
     Pod pod =
         new PodBuilder()
             .withNewMetadata()

@@ -104,7 +104,7 @@ final class InterruptionTest {
 
   @Test
   @Tag("slow")
-  void whatAKilledControlPlaneLeftIsToldAndEnded() throws IOException {
+  void processesOfAKilledControlPlaneAreReportedAndStopped() throws IOException {
     assertThat(LabProcess.run(home, "up").exitCode()).isZero();
     runNode();
     LabProcess.signal(pid("control-plane"), "KILL");

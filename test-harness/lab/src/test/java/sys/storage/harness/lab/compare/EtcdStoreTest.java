@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +35,7 @@ class EtcdStoreTest {
 
   private ByteString message(Access access) {
     try (var etcd =
-        new EtcdStore(Path.of("etcd"), new LabHome(directory.resolve("etcd")), Optional.empty())) {
+        new EtcdStore(List.of("etcd"), new LabHome(directory.resolve("etcd")), Optional.empty())) {
       ByteBuffer message = ByteBuffer.wrap(etcd.body(access));
       assertThat(message.get()).as("compressed").isZero();
       assertThat(message.getInt()).as("length").isEqualTo(message.remaining());

@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import sys.storage.harness.lab.cluster.MemberView;
 import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.harness.patience.SpeedLimits;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raftcluster.api.Annotations;
@@ -29,6 +31,8 @@ import sys.storage.raftcluster.api.MemberStatus;
 @Isolated("the tests stop Kubernetes nodes")
 class NodeFailuresTest {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+  @AutoClose private final SpeedLimits speed = new SpeedLimits();
 
   @Test
   void aDeadNodeClosesTheBudgetAndItsOtherPodsMove(Laboratory laboratory, Clusters clusters) {
@@ -300,12 +304,12 @@ class NodeFailuresTest {
         .getDisruptionsAllowed();
   }
 
-  private static void within(
+  private void within(
       int seconds, long sinceNanos, TestCluster test, String what, BooleanSupplier holds) {
     test.awaitThat(what, PATIENCE, holds);
-    double took = (System.nanoTime() - sinceNanos) / 1e9;
-    System.out.printf("e2e: %s after %.1f s%n", what, took);
-    assertThat(took).as("seconds until " + what).isLessThanOrEqualTo(seconds);
+    Duration took = Duration.ofNanos(System.nanoTime() - sinceNanos);
+    System.out.printf("e2e: %s after %d ms%n", what, took.toMillis());
+    speed.require("the wait until " + what, took, Duration.ofSeconds(seconds));
   }
 
   private static int put(String address, String key) {

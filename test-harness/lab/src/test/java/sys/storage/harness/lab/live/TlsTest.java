@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,6 +35,7 @@ import sys.storage.harness.lab.cluster.NodeReach;
 import sys.storage.harness.lab.figures.Figure;
 import sys.storage.harness.lab.figures.Window;
 import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.harness.patience.SpeedLimits;
 import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 
@@ -55,6 +57,7 @@ class TlsTest {
 
   private static final String GIVEN = "own-certificate";
 
+  @AutoClose private final SpeedLimits speed = new SpeedLimits();
   private final HttpClient plain = HttpClient.newHttpClient();
 
   @Test
@@ -198,12 +201,12 @@ class TlsTest {
         .isPresent();
   }
 
-  private static void assertHardlyNoticed(String what, TestCluster test, long beginNanos) {
+  private void assertHardlyNoticed(String what, TestCluster test, long beginNanos) {
     var window = new Window(beginNanos, test.nowNanos());
     test.assertNothingLost();
     Duration pause = Duration.ofNanos(test.pauses().longestNanos(window));
     Progress.show(Figure.atMostSeconds("longest write pause, " + what, pause.toMillis() / 1e3, 1));
-    assertThat(pause).isLessThan(LONGEST_PAUSE);
+    speed.require("the longest write pause", pause, LONGEST_PAUSE);
   }
 
   /** A member whose pod has just been made has no address yet: nothing holds for it. */

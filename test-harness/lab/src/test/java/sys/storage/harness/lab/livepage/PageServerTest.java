@@ -81,7 +81,7 @@ class PageServerTest {
   }
 
   @Test
-  void whatCannotBeReadIsRefusedWithTheReason() throws IOException {
+  void unreadableInputIsRefusedWithTheReason() throws IOException {
     assertThat(play(own(), "{")).startsWith("HTTP/1.1 400").contains("cannot be read");
     assertThat(play(own(), "null")).startsWith("HTTP/1.1 400");
     assertThat(play(own(), "{\"clicks\":[null],\"until\":0}")).startsWith("HTTP/1.1 400");

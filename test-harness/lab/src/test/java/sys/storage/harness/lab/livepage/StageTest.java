@@ -160,7 +160,7 @@ class StageTest {
   }
 
   @Test
-  void whatCannotBePlayedIsRefusedWithTheReason() {
+  void unplayableInputIsRefusedWithTheReason() {
     assertThatThrownBy(
             () ->
                 stage.play(

@@ -151,7 +151,7 @@ class EtcdAccessTest {
   }
 
   @Test
-  void whatNeverLeftHasHadNoEffect() {
+  void anUnsentRequestHasNoEffect() {
     member.shutdownNow();
     assertThat(access.put("k", new byte[0], new Condition.Always()))
         .isInstanceOf(Outcome.Refused.class);

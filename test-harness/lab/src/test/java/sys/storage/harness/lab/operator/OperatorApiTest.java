@@ -80,7 +80,7 @@ final class OperatorApiTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("servers")
-  void whatSomebodyElseChangesOfAnObjectIsPutRight(ApiServer server) {
+  void aForeignChangeOfAnObjectIsRepaired(ApiServer server) {
     try (var cluster = OperatedCluster.on(server)) {
       cluster.create(SPEC);
       var peers = cluster.service("peers");

@@ -18,7 +18,7 @@ final class OtherManagersTest {
   /** A tool that labels everything owns its labels, and the operator its own fields. */
   @ParameterizedTest(name = "{0}")
   @MethodSource("sys.storage.harness.lab.operator.OperatorApiTest#servers")
-  void whatAnotherManagerAddsStaysAndIsNotFoughtOver(ApiServer server) {
+  void anotherManagersAdditionsStay(ApiServer server) {
     try (var cluster = OperatedCluster.on(server)) {
       cluster.create(OperatorApiTest.SPEC);
       await("the missing image is reported")

@@ -213,7 +213,7 @@ final class ResourceApiTest {
 
   @ParameterizedTest(name = "{0} accepts {1}")
   @MethodSource("accepted")
-  void whatIsJustWithinTheRulesIsAccepted(ApiServer server, String fields) {
+  void aSpecJustWithinTheRulesIsAccepted(ApiServer server, String fields) {
     String namespace = server.newNamespace("accepted");
     GenericKubernetesResource created = create(server, namespace, fields);
     // The same again changes nothing, and is no forbidden change.

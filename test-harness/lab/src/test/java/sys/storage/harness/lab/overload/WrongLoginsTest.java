@@ -18,12 +18,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.lab.nodes.NodeProcess;
 import sys.storage.harness.patience.Patience;
+import sys.storage.harness.patience.SpeedLimits;
 import sys.storage.raft.client.Login;
 import sys.storage.raft.etcd.api.AuthGrpc;
 import sys.storage.raft.etcd.api.AuthUserAddRequest;
@@ -51,6 +53,7 @@ final class WrongLoginsTest {
   private static final String OTHER_ADDRESS = "127.0.0.2";
   private static final String OTHER_USER = "other";
 
+  @AutoClose private final SpeedLimits speed = new SpeedLimits();
   private final AtomicLong sent = new AtomicLong();
   private final Map<String, Long> slowestMillis = new TreeMap<>();
 
@@ -143,6 +146,6 @@ final class WrongLoginsTest {
     }
     Duration taken = Duration.ofNanos(System.nanoTime() - begun);
     slowestMillis.merge(client, taken.toMillis(), Math::max);
-    assertThat(taken).as("the login of " + client).isLessThan(limit);
+    speed.require("the login of " + client, taken, limit);
   }
 }

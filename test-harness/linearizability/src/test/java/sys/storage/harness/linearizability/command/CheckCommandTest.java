@@ -56,7 +56,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void whatARegisterHoldsAtFirstCanBeSaid() throws IOException {
+  void aRegistersInitialValueCanBeSet() throws IOException {
     String text =
         "0\t:invoke\t:read\tnil\n0\t:ok\t:read\t0\n0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\n";
     String file = Files.writeString(directory.resolve("zero.txt"), text).toString();
@@ -98,7 +98,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void whatCannotBeReadIsUnknownAndDoesNotHideAViolation() throws IOException {
+  void anUnreadableFileIsUnknownAndHidesNoViolation() throws IOException {
     Path bad = Files.writeString(directory.resolve("bad.log"), STALE);
     String missing = directory.resolve("missing.log").toString();
     assertThat(run("--format", "jepsen", missing)).isEqualTo(2);
@@ -169,7 +169,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void whatAFailedCasSaysCanBeChosen() throws IOException {
+  void theMeaningOfAFailedCasCanBeChosen() throws IOException {
     String cas = LEGAL.replace("1\t:invoke\t:read\tnil", "1\t:invoke\t:cas\t[1 2]");
     cas = cas.replace("1\t:ok\t:read\t1", "1\t:fail\t:cas\t[1 2]");
     String file = Files.writeString(directory.resolve("cas.log"), cas).toString();

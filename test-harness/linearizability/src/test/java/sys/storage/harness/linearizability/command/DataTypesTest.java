@@ -92,7 +92,7 @@ class DataTypesTest {
   }
 
   @Test
-  void whatBelongsToAnotherTypeIsRefused() throws IOException {
+  void anOperationOfAnotherTypeIsRefused() throws IOException {
     Path queue =
         Files.writeString(directory.resolve("queue.jsonl"), lines("enqueue[\"value\":\"a\"]", ""));
 

@@ -148,7 +148,7 @@ class FormatsTest {
         "{\"a\":\"\\q\"}",
         "{\"time\":tru",
       })
-  void whatIsNoLineOfAHistoryIsRefusedWithItsNumber(String line) {
+  void anInvalidLineIsRefusedWithItsNumber(String line) {
     assertThatThrownBy(() -> JsonLines.read(PUT + line + "\n"))
         .isInstanceOf(FormatException.class)
         .hasMessageStartingWith("line 2: ");
@@ -166,7 +166,7 @@ class FormatsTest {
         "{:a 1 :a 2}",
         "]",
       })
-  void whatIsNoEdnEventIsRefusedWithItsNumber(String line) {
+  void anInvalidEdnEventIsRefusedWithItsNumber(String line) {
     assertThatThrownBy(() -> PorcupineKv.read("\n" + line + "\n"))
         .isInstanceOf(FormatException.class)
         .hasMessageStartingWith("line 2: ");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class HistoryTest {
 
   @Test
-  void whatIsOpenAtTheEndIsUnknown() {
+  void anUnfinishedOperationIsUnknown() {
     HistoryBuilder<String, String> builder = History.builder();
     builder.invoke("a", "write", 1);
     builder.invoke("b", "read", 2);

@@ -14,8 +14,8 @@ import sys.storage.harness.kubernetes.machine.ProcessIdentity;
 import sys.storage.harness.kubernetes.machine.WholeFile;
 
 /**
- * Remembers on disk which processes were started, so that what a killed control plane left running
- * is found and ended by the next one.
+ * Records the started processes on disk. If the control plane is killed, the next one can then find
+ * and stop them.
  */
 final class ProcessFiles {
   private static final Logger LOG = LoggerFactory.getLogger(ProcessFiles.class);

@@ -51,7 +51,7 @@ class JsonPatchTest {
           [{"path":"/foo","value":1}]
           {"op":"add","path":"/a","value":1}
           """)
-  void whatCannotBeDoneIsRefused(String patch) {
+  void anImpossiblePatchIsRefused(String patch) {
     assertThatThrownBy(
             () -> JsonPatch.apply(Json.parse("{\"foo\":1,\"list\":[0]}"), Json.parse(patch)))
         .isInstanceOf(PatchFailed.class);

@@ -37,7 +37,7 @@ class LogReaderTest {
   }
 
   @Test
-  void whatComesLaterIsCopiedOnce() throws IOException {
+  void laterOutputIsCopiedOnce() throws IOException {
     Path file = Files.writeString(directory.resolve("log"), "a\n");
     LogReader reader = new LogReader(file);
     ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -12,7 +12,7 @@ class ProcessFilesTest {
   @TempDir Path directory = Path.of("");
 
   @Test
-  void whatAKilledControlPlaneLeftIsEnded() throws Exception {
+  void processesOfAKilledControlPlaneAreStopped() throws Exception {
     Process left = new ProcessBuilder("sleep", "60").start();
     new ProcessFiles(directory).add(left);
     new ProcessFiles(directory).killLeftovers();

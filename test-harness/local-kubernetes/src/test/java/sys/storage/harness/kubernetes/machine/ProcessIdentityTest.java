@@ -44,7 +44,7 @@ class ProcessIdentityTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "12", "12 soon", "12 34 56", "-1 5"})
-  void whatIsNoIdentityIsNone(String text) {
+  void invalidTextGivesNoIdentity(String text) {
     assertThat(ProcessIdentity.parse(text)).isEmpty();
   }
 

@@ -33,7 +33,7 @@ class JsonPathTest {
   }
 
   @Test
-  void whatIsAbsentIsEmpty() {
+  void anAbsentFieldIsEmpty() {
     assertThat(JsonPath.first(Json.parse(DOCUMENT), ".spec.absent.deeper")).isEmpty();
     assertThat(JsonPath.first(Json.parse(DOCUMENT), ".spec.list[7]")).isEmpty();
     assertThat(JsonPath.first(Json.parse(DOCUMENT), "no path")).isEmpty();

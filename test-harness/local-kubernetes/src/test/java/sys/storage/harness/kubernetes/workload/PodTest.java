@@ -231,7 +231,7 @@ class PodTest {
   }
 
   @Test
-  void whatNeedsAConnectionIntoThePodSaysWhyItIsNotThere() {
+  void aCallIntoAPodExplainsWhyItIsUnsupported() {
     run("p", "exec sleep 60", "");
     for (String subresource : new String[] {"exec", "attach", "portforward"}) {
       assertThatThrownBy(

@@ -95,7 +95,7 @@ final class ScenarioMutantsTest {
   }
 
   @Test
-  void whatSurvivesTheSeedsIsNoticedByAScenario() {
+  void aScenarioKillsEachMutantThatSurvivesTheSeeds() {
     assertThat(pairs().map(Pair::mutant))
         .containsAll(Catalogue.open().stream().map(Mutant::name).toList());
   }

@@ -50,7 +50,7 @@ final class SpaceTimeTest {
   }
 
   @Test
-  void whatBelongsToNobodyIsLeftOut() throws Exception {
+  void anEventWithoutAnOwnerIsLeftOut() throws Exception {
     assertThat(texts(draw(List.of(new Happening.Noted(1, "c", "who is that?")))))
         .noneMatch(text -> text.contains("who is that?"));
   }

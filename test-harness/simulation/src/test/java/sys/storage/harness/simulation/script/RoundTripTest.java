@@ -11,7 +11,7 @@ import net.jqwik.api.Provide;
 final class RoundTripTest {
 
   @Property(tries = 2_000)
-  void whatIsPrintedIsReadAsTheSame(@ForAll("scenarios") Scenario scenario) {
+  void aPrintedScenarioIsReadBackUnchanged(@ForAll("scenarios") Scenario scenario) {
     assertThat(Parser.parse(Printer.print(scenario))).isEqualTo(scenario);
   }
 

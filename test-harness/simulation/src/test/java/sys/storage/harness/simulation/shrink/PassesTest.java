@@ -91,7 +91,7 @@ final class PassesTest {
   }
 
   @Test
-  void whatIsSpentIsSaid() {
+  void aSpentBudgetIsReported() {
     Trial trial = failingWith("operator", "crash demo-1");
     Shrunk shrunk =
         new Shrinker(trial, new Budget(3, Duration.ofMinutes(1)), _ -> {})

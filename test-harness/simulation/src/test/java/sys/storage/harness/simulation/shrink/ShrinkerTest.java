@@ -27,7 +27,7 @@ final class ShrinkerTest {
         "a second vote in one term",
         "fsync is left out",
       })
-  void whatIsLeftFailsTheSameWayInFewSteps(String name) throws Exception {
+  void theShrunkRunFailsTheSameWayInFewSteps(String name) throws Exception {
     Map<String, String> shrunk = ShrunkMutant.of(mutant(name), SEEDS);
     assertThat(shrunk).as("%s is noticed", name).isNotEmpty();
     String kind = shrunk.getOrDefault(ShrinkingSeed.KIND, "");

@@ -66,7 +66,7 @@ class WatchJudgeTest {
   }
 
   @Test
-  void whatComesTwiceIsNotUnique() {
+  void aRepeatedEventIsNotUnique() {
     assertBroken(Guarantee.UNIQUE, "revision 2", judge(2, events(TWO), events(TWO)));
     assertBroken(Guarantee.UNIQUE, "a=1", judge(2, events(TWO, TWO)));
     assertBroken(Guarantee.UNIQUE, "up to 2", judge(3, events(TWO)));

@@ -70,7 +70,7 @@ class BucketStoreTest {
   }
 
   @Test
-  void whatIsNotFinishedIsNotThere() throws IOException {
+  void anUnfinishedUploadIsInvisible() throws IOException {
     try (BackupStore.Upload upload = store.create("demo-1/monday.snapshot")) {
       upload.write(bytes(5 << 20));
       upload.write(bytes(5 << 20));

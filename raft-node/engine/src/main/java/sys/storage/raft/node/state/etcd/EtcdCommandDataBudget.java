@@ -169,7 +169,7 @@ final class EtcdCommandDataBudget {
 
     /** Whether no later key can be returned. */
     private boolean isComplete() {
-      return keys >= limit && !EtcdRangeOrder.isSorted(request);
+      return keys >= limit && !EtcdRangeOrder.needsSorting(request);
     }
 
     /** Which keys a sorted range returns is not known yet, so the largest one stands for all. */

@@ -61,7 +61,7 @@ final class EtcdRangeEncoder {
   private void encode() throws IOException, EtcdFailure {
     if (request.getCountOnly()) {
       count = source.count(range);
-    } else if (EtcdRangeOrder.isSorted(request)) {
+    } else if (EtcdRangeOrder.needsSorting(request)) {
       encodeSorted();
     } else {
       scan(this::write);

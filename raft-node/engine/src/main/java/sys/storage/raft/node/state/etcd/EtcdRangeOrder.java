@@ -31,7 +31,7 @@ public final class EtcdRangeOrder {
   }
 
   /** Whether the response lists its keys in another order than the store does. */
-  static boolean isSorted(RangeRequest request) {
+  static boolean needsSorting(RangeRequest request) {
     return request.getSortTarget() != SortTarget.KEY || !comesInOrder(request);
   }
 
@@ -40,7 +40,7 @@ public final class EtcdRangeOrder {
    * parts}, or empty if it can.
    */
   public static Optional<String> whyNotInParts(RangeRequest request) {
-    if (isSorted(request)) {
+    if (needsSorting(request)) {
       return Optional.of("RangeStream does not support custom sort orders");
     }
     return isFiltered(request)

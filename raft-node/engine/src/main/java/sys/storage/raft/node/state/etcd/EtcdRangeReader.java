@@ -81,7 +81,7 @@ public final class EtcdRangeReader {
     if (small.isPresent()) {
       return small.get();
     }
-    int working = SLICE_BYTES + (EtcdRangeOrder.isSorted(request) ? LIMITS.sortBytes() : 0);
+    int working = SLICE_BYTES + (EtcdRangeOrder.needsSorting(request) ? LIMITS.sortBytes() : 0);
     try (PinnedRevision source = found(state.pin(revision(request)))) {
       long newest = revision(request).isPresent() ? state.revision() : source.revision();
       Payload body =

@@ -142,7 +142,7 @@ public final class EtcdTxnReader implements AutoCloseable {
     if (small.isPresent()) {
       return small.get();
     }
-    boolean sorts = reads.stream().anyMatch(read -> EtcdRangeOrder.isSorted(read.request()));
+    boolean sorts = reads.stream().anyMatch(read -> EtcdRangeOrder.needsSorting(read.request()));
     return responses.<EtcdFailure>build(
         EtcdRangeReader.SLICE_BYTES + (sorts ? EtcdRangeReader.LIMITS.sortBytes() : 0),
         out -> encode(succeeded, reads, out, EtcdRangeReader.BUFFER_BYTES));

@@ -1,9 +1,7 @@
 package sys.storage.raft.node.state.history;
 
-import sys.storage.raft.node.state.settings.ReplicatedSettings;
-
 /**
- * The history limits. The leader's settings apply to all members; see {@link ReplicatedSettings}.
+ * The history limits. The leader writes its own to the log, and all members apply those.
  *
  * @param historyRevisions the number of most recent revisions whose changes are kept
  * @param historyBytes the maximum size of those changes, including the values that they replaced

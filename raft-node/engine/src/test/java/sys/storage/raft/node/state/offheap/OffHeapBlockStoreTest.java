@@ -56,7 +56,7 @@ final class OffHeapBlockStoreTest {
   }
 
   @Test
-  void whatWasRemovedOrClosedCannotBeRead() {
+  void aRemovedBlockOrClosedStoreCannotBeRead() {
     var blocks = new OffHeapBlockStore(SEGMENT_BYTES);
     int small = blocks.add(new byte[10], 10);
     int large = blocks.add(new byte[5_000], 5_000);

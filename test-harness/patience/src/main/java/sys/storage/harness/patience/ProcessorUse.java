@@ -1,4 +1,4 @@
-package sys.storage.harness.kubernetes.machine;
+package sys.storage.harness.patience;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
@@ -35,7 +35,14 @@ public final class ProcessorUse implements AutoCloseable {
    * @param othersShare part of all processor time that others used, 0 to 1
    * @param loadAverage processes that ran or wanted to, ours and others'
    */
-  public record Seen(double othersShare, double loadAverage, int cores) {}
+  public record Seen(double othersShare, double loadAverage, int cores) {
+    private static final double MOST_USED_BY_OTHERS = 0.2;
+
+    /** Whether others used so much that a measured time says little about the product. */
+    public boolean wasBusy() {
+      return othersShare > MOST_USED_BY_OTHERS;
+    }
+  }
 
   /** Since the start; empty where the system does not tell, or nothing was seen yet. */
   public Optional<Seen> soFar() {

@@ -1,11 +1,11 @@
-package sys.storage.harness.kubernetes.machine;
+package sys.storage.harness.patience;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import sys.storage.harness.kubernetes.machine.ProcessorUse.Seen;
+import sys.storage.harness.patience.ProcessorUse.Seen;
 
 class ProcessorUseTest {
 
@@ -14,7 +14,7 @@ class ProcessorUseTest {
   private final ProcessorUse.Sum sum = new ProcessorUse.Sum(2);
 
   @Test
-  void whatOurProcessesDidNotUseWasUsedByOthers() {
+  void loadBeyondOurProcessesCountsForOthers() {
     sum.own(Map.of(1L, 10 * SECOND));
     sum.add(SECOND, 1, sum.own(Map.of(1L, 10 * SECOND + SECOND / 2)), 10);
     sum.add(SECOND, 0.25, sum.own(Map.of(1L, 11 * SECOND)), 20);
