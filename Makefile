@@ -5,7 +5,10 @@ SHELL := /bin/sh
 
 MAVEN := scripts/build-step
 CLUSTER ?= embedded
-TESTS = scripts/run-tests $@
+# These suites run real members, so only one of them runs on a machine at a time.
+exclusive_suites = $(if $(T)$(QUICK),,test) test-long test-slow test-crowd test-overload test-api test-crashes \
+  test-etcd test-move test-upgrade test-monitoring test-traces torture
+TESTS = $(if $(filter $@,$(exclusive_suites)),scripts/exclusive )scripts/run-tests $@
 LAB := bin/lab
 LAB_MODULE := -pl test-harness/lab -am
 lab_options = $(if $(filter-out embedded,$(CLUSTER)),--cluster='$(CLUSTER)',)
@@ -151,6 +154,11 @@ else
 	@$(TESTS) $(all_results) $(short_lived) -Dgroups='!long' -DforkCount=1.5C
 endif
 
+SINCE ?= HEAD
+.PHONY: test-affected
+test-affected: ## run what the changes SINCE=COMMIT can break
+	@bin/test-release --since '$(SINCE)' $(if $(DRY_RUN),--dry-run || [ $$? = 1 ])
+
 lint: ## check format, warnings, Error Prone and architecture
 	@$(MAVEN) lint -T 1C spotless:check test -Dchecks -Dtest='*ArchitectureTest' -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false
 	@$(MAVEN) lint-ratis -f test-harness/ratis spotless:check test-compile -Dchecks
@@ -224,10 +232,10 @@ test-api: ## run the Kubernetes API tests against a real API server, then delete
 
 .PHONY: e2e test-crashes
 e2e: build ## run the end-to-end tests on the real cluster in KUBECONFIG, which they modify; E2E_TLS=1 for clusters with TLS; E2E_LOAD, E2E_MACHINE, E2E_TESTS: see bin/e2e
-	@bin/e2e
+	@scripts/exclusive bin/e2e
 
 test-crashes: build ## kill the operator in each step of a change, and fail each call and write once; uses the cluster in the kubeconfig like make e2e, or the local test cluster if there is no kubeconfig
-	@if [ -n "$${KUBECONFIG:-}" ] || [ -f "$$HOME/.kube/config" ]; then E2E_TESTS=OperatorKillTest,OperatorCrashTest bin/e2e; else \
+	@if [ -n "$${KUBECONFIG:-}" ] || [ -f "$$HOME/.kube/config" ]; then E2E_TESTS=OperatorKillTest,OperatorCrashTest scripts/exclusive bin/e2e; else \
 	   $(TESTS) $(LAB_MODULE) -Dtest='OperatorKillTest,OperatorCrashTest' -Dexcluded.groups=real; fi
 
 .PHONY: test-long
@@ -254,16 +262,16 @@ test-overload: build ## send members more than their memory holds, with every ro
 
 .PHONY: kubernetes-on-raft
 kubernetes-on-raft: build ## run a Kubernetes control plane that stores its objects in a RaftCluster, while that cluster is scaled and loses its leader: OBJECTS=n, STORIES=MainJobTest,AccessTest to run end-to-end tests on it, KUBE_UP=COMMAND KUBE_DOWN=COMMAND
-	@scripts/kubernetes-on-raft
+	@scripts/exclusive scripts/kubernetes-on-raft
 
 .PHONY: test-clients
 test-clients: build ## run the test suites of etcd clients against etcd and against RaftCluster: ETCD_BIN=FILE with etcdctl in the same directory, CLIENTS='patroni jetcd' to select clients
-	@ETCD_BIN='$(call absolute,$(ETCD_BIN))' scripts/test-clients $(CLIENTS)
+	@ETCD_BIN='$(call absolute,$(ETCD_BIN))' scripts/exclusive scripts/test-clients $(CLIENTS)
 
 .PHONY: test-robustness
 test-robustness: RUNS = 2
 test-robustness: build ## validate members under faults and scaling with the traffic and the model of etcd's robustness tests; needs Go: RUNS=n, SEED=x to repeat the faults
-	@scripts/test-robustness --runs '$(RUNS)' $(if $(SEED),--seed '$(SEED)')
+	@scripts/exclusive scripts/test-robustness --runs '$(RUNS)' $(if $(SEED),--seed '$(SEED)')
 
 .PHONY: lint-clients
 lint-clients: ## check style and types of the Python, Go and JavaScript files of make test-clients and make test-robustness
@@ -283,6 +291,10 @@ test-etcd: build ## send the same commands and random requests to etcd and to a 
 	@$(TESTS) --report '^etcd: ' -pl raft-node/server -am -Dgroups=etcd -Dexcluded.groups=real \
 	  -Dtest='EtcdSequencesTest,RealEtcdLinkTest,CertificateDirectoriesTest,AuthComparisonTest,EtcdRestorationTest,EtcdExportTest,Etcdctl*Test,GatewayComparisonTest,CoordinationTest' \
 	  -Detcd.bin='$(call absolute,$(ETCD_BIN))' -Detcd.sequences=$(SEQUENCES) -Detcd.seed=$(or $(ETCD_SEED),$(SEED),1)
+
+.PHONY: test-etcd-common
+test-etcd-common: build ## run etcd's own tests/common against one member of etcd and of RaftCluster; needs Go: T=PATTERN
+	@scripts/exclusive python3 -B test-harness/clients/etcd_common.py $(if $(T),'$(T)')
 
 .PHONY: go-sessions test-move
 go-sessions:
@@ -344,10 +356,10 @@ torture: build ## kill -9 one, two or all three members at once under load: ROUN
 DURATION ?= 5m
 .PHONY: soak
 soak: build ## run mixed load with random faults and scaling, then check linearizability: DURATION=1m, SEED=x to repeat a plan, SOAK_OPTIONS
-	@$(LAB) soak --duration '$(DURATION)' $(if $(SEED),--seed '$(SEED)',) $(SOAK_OPTIONS)
+	@scripts/exclusive $(LAB) soak --duration '$(DURATION)' $(if $(SEED),--seed '$(SEED)',) $(SOAK_OPTIONS)
 
 test-dist: dist ## test the archive in an empty directory, and an external Maven project that uses the client and the checker
-	@scripts/test-dist
+	@scripts/exclusive scripts/test-dist
 
 .PHONY: bench-ratis
 bench-ratis: build ## compare write and read performance with etcd and Apache Ratis, a library for the JVM (50 MB to download)

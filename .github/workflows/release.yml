@@ -8,6 +8,9 @@ jobs:
   ci:
     uses: ./.github/workflows/ci.yml
 
+  release-tests:
+    uses: ./.github/workflows/release-tests.yml
+
   # An image gets the JVM of the machine that builds it, so each architecture needs its own runner.
   # These runners come with a JDK 25, kind, kubectl, Helm and skopeo.
   build:
@@ -43,7 +46,7 @@ jobs:
           if-no-files-found: error
 
   publish:
-    needs: [ci, build]
+    needs: [ci, release-tests, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:
