@@ -41,6 +41,10 @@ final class CallFailure extends IOException {
     return code == Status.Code.UNIMPLEMENTED;
   }
 
+  boolean isTimeout() {
+    return code == Status.Code.DEADLINE_EXCEEDED;
+  }
+
   boolean isTooLarge() {
     return says("gRPC message exceeds maximum size");
   }

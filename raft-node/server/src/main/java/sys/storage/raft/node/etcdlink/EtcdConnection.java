@@ -79,6 +79,11 @@ final class EtcdConnection implements AutoCloseable {
       if (failure.needsLogin() && connector.forgetToken()) {
         return calls.make(this);
       }
+      if (failure.isTimeout()) {
+        // A token names a log index, and an etcd that was restored holds each call until it reaches
+        // that index.
+        var _ = connector.forgetToken();
+      }
       throw failure;
     }
   }
