@@ -1,5 +1,6 @@
 package sys.storage.raft.node.etcd;
 
+import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeResponse;
@@ -7,6 +8,7 @@ import sys.storage.raft.etcd.api.RangeStreamResponse;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.state.auth.PermissionChecker.Use;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.etcd.EtcdRangeOrder;
 import sys.storage.raft.node.state.etcd.EtcdRangePartReader;
 import sys.storage.raft.node.state.read.ReadableState;
 
@@ -59,6 +61,11 @@ final class RangeStreamTask implements BlockingCallRunner.Work {
   }
 
   private void send(RangeResponse part) {
+    if (EtcdRangeOrder.isMisordered(request, part)) {
+      throw Status.UNIMPLEMENTED
+          .withDescription(EtcdRangeOrder.NO_SORTED_PARTS)
+          .asRuntimeException();
+    }
     RangeResponse whole =
         part.hasHeader()
             ? part.toBuilder()

@@ -90,7 +90,7 @@ class EtcdSequencesTest {
         && text(found).equals("NOT_FOUND: etcdserver: requested lease not found");
   }
 
-  /** Etcd 3.7 sorts each part by itself, and so gives keys twice or never: here it is refused. */
+  /** etcd 3.7 sorts each part by itself, and so can repeat or omit keys. */
   private static boolean isSortedInParts(RangeRequest range) {
     return range.getSortOrder() == SortOrder.NONE && range.getSortTarget() != SortTarget.KEY;
   }

@@ -93,6 +93,17 @@ class RangeStreamTest extends SharedCluster {
 
   /** {@code kube-apiserver} goes on with Range then. */
   @Test
+  void aSortTargetWithoutAnOrderIsServedOnlyWithinOnePart() {
+    EtcdClient client = cluster().etcd(cluster().leader());
+    client.put("s/a", "2");
+    client.put("s/b", "1");
+    RangeRequest.Builder byValue = ALL.toBuilder().setSortTarget(RangeRequest.SortTarget.VALUE);
+    assertThat(client.streamed(byValue.build()).toString()).startsWith("UNIMPLEMENTED");
+    RangeRequest small = byValue.setKey(bytes("s/")).setRangeEnd(bytes("s0")).build();
+    assertThat(client.streamed(small)).isEqualTo(client.answer(small));
+  }
+
+  @Test
   void aSortedRangeIsNotStreamed() {
     EtcdClient client = cluster().etcd(cluster().leader());
     RangeRequest sorted = ALL.toBuilder().setSortOrder(SortOrder.DESCEND).build();

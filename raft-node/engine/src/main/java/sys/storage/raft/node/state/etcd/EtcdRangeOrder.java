@@ -6,10 +6,13 @@ import java.util.Optional;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeRequest.SortOrder;
 import sys.storage.raft.etcd.api.RangeRequest.SortTarget;
+import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.node.state.command.KeyValue;
 
 /** Interprets the sort order and the revision filters of an etcd range request. */
 public final class EtcdRangeOrder {
+
+  public static final String NO_SORTED_PARTS = "RangeStream does not support custom sort orders";
 
   private EtcdRangeOrder() {}
 
@@ -30,6 +33,14 @@ public final class EtcdRangeOrder {
     };
   }
 
+  /**
+   * Whether a part is out of order. A sort target without an order sorts each part by itself, which
+   * is right only if the part is the whole range.
+   */
+  public static boolean isMisordered(RangeRequest request, RangeResponse part) {
+    return needsSorting(request) && (!part.hasHeader() || part.getMore());
+  }
+
   /** Whether the response lists its keys in another order than the store does. */
   static boolean needsSorting(RangeRequest request) {
     return request.getSortTarget() != SortTarget.KEY || !comesInOrder(request);
@@ -40,8 +51,8 @@ public final class EtcdRangeOrder {
    * parts}, or empty if it can.
    */
   public static Optional<String> whyNotInParts(RangeRequest request) {
-    if (needsSorting(request)) {
-      return Optional.of("RangeStream does not support custom sort orders");
+    if (!comesInOrder(request)) {
+      return Optional.of(NO_SORTED_PARTS);
     }
     return isFiltered(request)
         ? Optional.of("RangeStream does not support revision filters")

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.state.etcd;
 
+import java.util.List;
 import java.util.Optional;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeResponse;
@@ -33,7 +34,7 @@ public final class EtcdRangePartReader implements AutoCloseable {
   /**
    * Prepares to read a range.
    *
-   * @param request must ask for ascending key order, and have no revision filter
+   * @param request must have no revision filter; see also {@link EtcdRangeOrder#isMisordered}
    */
   public EtcdRangePartReader(ReadableKeys state, RangeRequest request) throws EtcdFailure {
 
@@ -60,7 +61,11 @@ public final class EtcdRangePartReader implements AutoCloseable {
     }
     int most = (int) Math.min(limit - found, Integer.MAX_VALUE);
     Keyspace.Slice slice = source.read(range, after, most);
-    for (KeyValue item : slice.items()) {
+    List<KeyValue> items = slice.items();
+    if (EtcdRangeOrder.needsSorting(request)) {
+      items = items.stream().sorted(EtcdRangeOrder.of(request)).toList();
+    }
+    for (KeyValue item : items) {
       part.addKvs(EtcdRangeReader.message(request.getKeysOnly() ? item.withoutValue() : item));
     }
     found += slice.items().size();
