@@ -3,6 +3,7 @@
 import argparse
 import os
 import re
+import shlex
 import shutil
 import signal
 import subprocess
@@ -17,6 +18,8 @@ OUT = ROOT / "target/test-etcd-common"
 MODULE = "go.etcd.io/etcd/tests/v3"
 # The go.mod in this directory pins the release of the tests.
 PINS = HERE / "robustness"
+# This test reads the debug log of Go's HTTP/2 library, and so cannot judge another server.
+LEFT_OUT = ("TestAuthority",)
 
 
 class EtcdTests:
@@ -27,19 +30,22 @@ class EtcdTests:
         version, source = prepare("go", "list", "-m", "-f", "{{.Version}}\n{{.Dir}}", MODULE, cwd=PINS).splitlines()
         self.source = Path(source) / "common"
         self.programs = Path(prepare(ROOT / "scripts/build-etcd", version.removeprefix("v"), cwd=ROOT).strip())
-        (OUT / "bin/etcd").symlink_to(HERE / "etcd_wrapper.py")
+        self.jdk = prepare(ROOT / "bin/find-jdk", cwd=ROOT).strip()
         for tool in ("etcdctl", "etcdutl"):
             (OUT / "bin" / tool).symlink_to(self.programs / tool)
 
     def names(self, pattern: str) -> list[str]:
-        return prepare(OUT / "suite", f"-test.list={pattern}", cwd=self.source).split()
+        return [it for it in prepare(OUT / "suite", f"-test.list={pattern}", cwd=self.source).split() if it not in LEFT_OUT]
 
     def run(self, test: str, store: str) -> Results:
         """Gives each test its own process, because the suite skips all tests after one has leaked a goroutine."""
         log = OUT / f"{test}-{store}.log"
         command: list[str | Path] = [OUT / "suite", "-test.v", f"-test.run=^{test}$", "-test.timeout=10m", f"-bin-dir={OUT / 'bin'}"]
-        variables = {name: value for name, value in os.environ.items() if not name.startswith("ETCD")}
-        variables |= {"WRAPPED_STORE": store, "WRAPPED_ETCD": str(self.programs / "etcd"), "E2E_TEST_MINIMAL": "true"}
+        # The suite passes hardly any variables on, so the settings go into the program that it starts.
+        words = ["env", f"RAFT_JAVA_HOME={self.jdk}", sys.executable, HERE / "etcd_wrapper.py", store, self.programs / "etcd"]
+        (OUT / "bin/etcd").write_text(f'#!/bin/sh\nexec {shlex.join(map(str, words))} "$@"\n')
+        (OUT / "bin/etcd").chmod(0o755)
+        variables = {name: value for name, value in os.environ.items() if not name.startswith("ETCD")} | {"E2E_TEST_MINIMAL": "true"}
         with log.open("wb") as output:
             subprocess.run(command, cwd=self.source, env=variables, stdout=output, stderr=output, check=False)
         return cases(log.read_text(errors="replace"))

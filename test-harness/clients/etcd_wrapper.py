@@ -1,5 +1,4 @@
-#!/usr/bin/env python3
-"""Stands in for the program etcd in etcd's own tests, and runs the store that WRAPPED_STORE names."""
+"""Stands in for the program etcd in etcd's own tests. Its arguments are the store to run, the real etcd, and etcd's flags."""
 
 import os
 import signal
@@ -44,12 +43,13 @@ def run_member(flags: dict[str, str]) -> int:
 
 
 def main() -> int:
-    flags = {name: value for name, _, value in (word.partition("=") for word in sys.argv[1:])}
+    store, etcd, *words = sys.argv[1:]
+    flags = {name: value for name, _, value in (word.partition("=") for word in words)}
     if "," in flags.get("--initial-cluster", ""):
         print(SEVERAL_MEMBERS)
         return 1
-    if "--version" in flags or os.environ["WRAPPED_STORE"] == "etcd":
-        os.execv(os.environ["WRAPPED_ETCD"], ["etcd", *sys.argv[1:]])
+    if "--version" in flags or store == "etcd":
+        os.execv(etcd, [etcd, *words])
     return run_member(flags)
 
 
