@@ -96,7 +96,8 @@ class ArchitectureTest {
           .resideInAPackage(PATIENCE)
           .should()
           .onlyDependOnClassesThat()
-          .resideInAnyPackage(PATIENCE, "java..", "org.jspecify.annotations..")
+          .resideInAnyPackage(
+              PATIENCE, "java..", "com.sun.management", "org.jspecify.annotations..")
           .because("the tests of every module wait by it");
 
   @ArchTest

@@ -19,9 +19,20 @@ final class ClassNamesTest {
   private static final Pattern NAME = Pattern.compile("`((?:[A-Z][a-z0-9]+){2,})[`.(]");
   private static final Pattern WORD = Pattern.compile("\\b([A-Z]\\w+)");
 
-  /** Names that belong to etcd's client, to S3 and to systemd. */
+  /** Names that belong to etcd's client and tests, to S3 and to systemd. */
   private static final Set<String> FOREIGN =
-      Set.of("TestCompact", "TimeToLive", "AccessDenied", "MemoryMax");
+      Set.of(
+          "TestCompact",
+          "TestMemberAdd",
+          "TestMemberRemove",
+          "TestAuthMemberAdd",
+          "TestAlarm",
+          "TestAuthAlarm",
+          "TestAuthJWTOnly",
+          "TestAuthority",
+          "TimeToLive",
+          "AccessDenied",
+          "MemoryMax");
 
   @Test
   void aClassIsInTheFoldersThatPrecedeItsName() throws IOException {
