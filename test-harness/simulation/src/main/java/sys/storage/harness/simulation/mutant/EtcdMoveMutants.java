@@ -30,8 +30,7 @@ final class EtcdMoveMutants {
             "a switch from etcd compares nothing",
             "A wrong copy becomes the only one.",
             killedBy("SwitchesLoseNothing"),
-            server("standby.etcd.SwitchPreparation", new Returns("foundEqual", true)),
-            server("standby.etcd.HistoryGuard", new CallSkipped("checkSample", "check"))),
+            server("standby.etcd.SwitchPreparation", new Returns("foundEqual", true))),
         mutant(
             "a switch from etcd omits the last revisions",
             "etcd has acknowledged writes just before its alarm.",

@@ -27,6 +27,7 @@ final class EtcdCopy implements AutoCloseable {
   final List<Entry> log = new ArrayList<>();
   boolean forced;
   boolean riskAccepted;
+  long damagedRevision;
 
   /** Whether etcd has been restored, so that the copy no longer matches it. */
   boolean etcdRestored;
@@ -73,11 +74,11 @@ final class EtcdCopy implements AutoCloseable {
     execute(new StandbyCommand.Promote(lineage().standing().version()));
   }
 
-  /**
-   * In some runs, values are copied wrongly before the first switch, whose comparison must notice.
-   */
+  /** In some runs, values are copied wrongly before a switch, whose comparison must notice. */
   Event perhapsDamaged(Event event) {
-    return getsDamaged && lineage().standing().version() == 1
+    return getsDamaged
+            && (lineage().standing().version() == 1
+                || event.getKv().getModRevision() == damagedRevision)
         ? event.toBuilder().setKv(event.getKv().toBuilder().clearValue()).build()
         : event;
   }

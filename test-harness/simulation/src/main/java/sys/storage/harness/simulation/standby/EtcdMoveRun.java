@@ -208,6 +208,12 @@ public final class EtcdMoveRun {
           "ForeignAlarmsStopSwitches",
           () -> leader.status().toString());
       etcd.alarms.remove(FOREIGN_ALARM);
+    } else if (cluster.getsDamaged) {
+      // The watch is already open, so only the switch's own comparison can notice this damage.
+      cluster.follow();
+      await("MovesConverge", () -> etcd.acceptsWrites() && cluster.isUpToDate());
+      etcd.putHeartbeat();
+      cluster.damagedRevision = etcd.revision();
     }
     cluster.promote();
     await("MovesConverge", () -> leader.isAt(EtcdSwitch.AWAITING_SHUTDOWN));
