@@ -96,12 +96,24 @@ final class RevisionWatch implements EtcdClient.Watch {
         Math.min(
             connection.loggedIn(EtcdConnection::catchUp).getRevision(),
             startRevision() + REVISIONS_PER_RESPONSE - 1);
-    if (keysAt(Math.max(1, startRevision() - 1)) - keysAt(last) > MAX_EVENTS_IN_FRAGMENT) {
+    if (keysBeforeStart() - keysAt(last) > MAX_EVENTS_IN_FRAGMENT) {
       throw tooManyEvents();
     }
     // A restart repeats the last revision, which may be too large by itself.
     restart(OptionalLong.of(Math.max(last, revisions.awaited())));
     return Optional.empty();
+  }
+
+  private long keysBeforeStart() throws CallFailure, InterruptedException {
+    try {
+      return keysAt(Math.max(1, startRevision() - 1));
+    } catch (CallFailure e) {
+      if (!(e.translated() instanceof EtcdClient.Compacted)) {
+        throw e;
+      }
+      // etcd can still serve a watch that starts at exactly its compacted revision.
+      return keysAt(startRevision());
+    }
   }
 
   private long keysAt(long revision) throws CallFailure, InterruptedException {
