@@ -101,7 +101,7 @@ final class RevisionWatch implements EtcdClient.Watch {
     }
     // A restart repeats the last revision, which may be too large by itself.
     restart(OptionalLong.of(Math.max(last, revisions.awaited())));
-    return Optional.empty();
+    return responses.poll(waitNanos);
   }
 
   private long keysBeforeStart() throws CallFailure, InterruptedException {
