@@ -20,7 +20,6 @@ import sys.storage.raft.client.admin.EtcdCheckResult;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.StandbyState;
-import sys.storage.raftcluster.operator.observe.ObservedPrimary;
 import sys.storage.raftcluster.operator.report.ClusterEvents;
 import sys.storage.raftcluster.operator.report.ReportInputs;
 import sys.storage.raftcluster.operator.report.StatusReport;
@@ -297,9 +296,10 @@ class StandbyReportTest {
   }
 
   @Test
-  void aConfirmationDoesNotOvertakeAnUndoThatHasToWait() {
-    assertThat(asking("shutdown-2", false).fails(ObservedPrimary.ROLE, false).plan())
-        .isInstanceOf(Action.Follow.class);
+  void aConfirmationDoesNotOvertakeAnUndo() {
+    assertThat(asking("shutdown-2", false).plan()).isInstanceOf(Action.Follow.class);
+    StandbyScene undone = asking("shutdown-2", false);
+    assertThat(EtcdMove.confirmedCode(undone.desired(), undone.observation())).isEmpty();
   }
 
   @ParameterizedTest

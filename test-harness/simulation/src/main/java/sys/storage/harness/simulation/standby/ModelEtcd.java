@@ -43,7 +43,7 @@ final class ModelEtcd {
   EtcdRelease release = new EtcdRelease(3, 6, 0);
   long roomBytes = Long.MAX_VALUE;
 
-  /** Whether etcd runs out of the members' reach. */
+  /** Whether a network partition separates etcd from the members. */
   boolean cutOff;
 
   /** Whether a NOSPACE alarm has come and gone, which before 3.6 ends the effect of the others. */

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.state.lineage.EtcdFindings;
 
 /**
- * Who answers at etcd's endpoints, and at the URLs that its members advertise.
+ * The statuses of etcd's members, read at the endpoints and at the URLs that they advertise.
  *
  * @param members empty if an endpoint is a proxy, which hides them
  * @param answers by URL
