@@ -26,6 +26,7 @@
     <dependency><groupId>sys.storage</groupId><artifactId>kubernetes-model</artifactId><scope>test</scope></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>local-kubernetes</artifactId><scope>test</scope></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>seeds</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>sys.storage</groupId><artifactId>fixtures</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

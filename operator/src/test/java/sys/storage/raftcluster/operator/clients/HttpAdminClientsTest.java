@@ -16,7 +16,6 @@ import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -30,13 +29,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sys.storage.harness.fixtures.NodeStatusBuilder;
 import sys.storage.raft.client.Answer;
-import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.admin.NodeStatus;
-import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raftcluster.operator.observe.AdminClients;
 import sys.storage.raftcluster.operator.observe.MemberTlsSettings;
 import sys.storage.raftcluster.operator.tls.MemberKeyMaterial;
@@ -147,33 +145,8 @@ class HttpAdminClientsTest {
   }
 
   private static NodeStatus status() {
-    return new NodeStatus(
-        new Member("demo-0", new UUID(0, 1)),
-        NodeStatus.BLANK,
-        Optional.empty(),
-        "blank",
-        0,
-        Optional.empty(),
-        ConfigurationView.of(0, true, Configuration.EMPTY),
-        0,
-        0,
-        0,
-        0,
-        0,
-        0,
-        0,
-        0,
-        List.of(),
-        "safe",
-        List.of(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    return new NodeStatusBuilder(new Member("demo-0", new UUID(0, 1)), NodeStatus.BLANK, "blank")
+        .build();
   }
 
   private static Answer<NodeStatus> ask(int port, MemberTlsSettings access) {

@@ -27,6 +27,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sys.storage.harness.fixtures.NodeStatusBuilder;
 import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.harness.kubernetes.json.Meta;
 import sys.storage.raft.client.ConfigurationView;
@@ -348,33 +349,11 @@ final class BackupWorld {
       return List.of();
     }
     var member =
-        new NodeStatus(
-            new Member("demo-0", clusterId()),
-            NodeStatus.ACTIVE,
-            Optional.of(clusterId()),
-            "follower",
-            1,
-            Optional.empty(),
-            CONFIGURATION,
-            1,
-            1,
-            1,
-            1,
-            1,
-            1,
-            0,
-            7,
-            List.of(),
-            "safe",
-            List.of(),
-            Optional.of(new NodeStatus.FeatureLevel(featureLevel, featureLevel)),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+        new NodeStatusBuilder(new Member("demo-0", clusterId()), NodeStatus.ACTIVE, "follower")
+            .cluster(Optional.of(clusterId()), CONFIGURATION)
+            .revision(7)
+            .level(featureLevel, featureLevel)
+            .build();
     return List.of(
         kubelet
             .archived

@@ -6,6 +6,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import sys.storage.harness.fixtures.NodeStatusBuilder;
 import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.NodeStatus;
@@ -61,33 +62,13 @@ final class SceneObjects {
       List<NodeStatus.Peer> peers,
       String role,
       ConfigurationView configuration) {
-    return new NodeStatus(
-        Member.of(id),
-        state,
-        cluster,
-        role,
-        3,
-        Optional.empty(),
-        configuration,
-        1,
-        100,
-        100,
-        100,
-        100,
-        3,
-        0,
-        50,
-        peers,
-        "safe",
-        List.of(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    return new NodeStatusBuilder(Member.of(id), state, role)
+        .cluster(cluster, configuration)
+        .term(3, Optional.empty())
+        .indexes(100, 100, 100)
+        .revision(50)
+        .peers(peers)
+        .build();
   }
 
   /** What a node says that has a copy of the disk of a voter in the namespace default. */

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import sys.storage.harness.fixtures.NodeStatusBuilder;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Member;
@@ -308,32 +309,15 @@ class MoveStepsTest {
 
   private NodeStatus status(String name) {
     List<Member> voters = List.of(new Member("a", ID), new Member("b", ID));
-    return new NodeStatus(
-        new Member(name, ID),
-        NodeStatus.ACTIVE,
-        Optional.of(ID),
-        name.equals("a") ? "leader" : "follower",
-        1,
-        Optional.of(voters.getFirst()),
-        new ConfigurationView(1, true, voters, List.of(), List.of(), List.of()),
-        1,
-        1,
-        1,
-        1,
-        1,
-        1,
-        0,
-        revision,
-        List.of(),
-        "safe",
-        List.of(),
-        Optional.of(new NodeStatus.FeatureLevel(FeatureLevel.HIGHEST, FeatureLevel.HIGHEST)),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.of(standby(name)),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    return new NodeStatusBuilder(
+            new Member(name, ID), NodeStatus.ACTIVE, name.equals("a") ? "leader" : "follower")
+        .cluster(
+            Optional.of(ID),
+            new ConfigurationView(1, true, voters, List.of(), List.of(), List.of()))
+        .term(1, Optional.of(voters.getFirst()))
+        .revision(revision)
+        .level(FeatureLevel.HIGHEST, FeatureLevel.HIGHEST)
+        .build()
+        .with(standby(name));
   }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import sys.storage.harness.fixtures.NodeStatusBuilder;
 import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.NodeStatus;
@@ -36,35 +37,18 @@ class ClusterFrameBuilderTest {
   private static MemberObservation member(
       int number, String role, long term, Optional<Integer> leader, List<Integer> active) {
     var status =
-        new NodeStatus(
-            ALL.get(number),
-            NodeStatus.ACTIVE,
-            Optional.of(new UUID(1, 1)),
-            role,
-            term,
-            leader.map(ALL::get),
-            new ConfigurationView(1, true, ALL, List.of(), List.of(), List.of()),
-            1,
-            5,
-            5,
-            5,
-            5,
-            2,
-            0,
-            5,
-            active.stream()
-                .map(it -> new NodeStatus.Peer(ALL.get(it), "replicate", 5, 0, true, true, 1))
-                .toList(),
-            "safe",
-            List.of(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+        new NodeStatusBuilder(ALL.get(number), NodeStatus.ACTIVE, role)
+            .cluster(
+                Optional.of(new UUID(1, 1)),
+                new ConfigurationView(1, true, ALL, List.of(), List.of(), List.of()))
+            .term(term, leader.map(ALL::get))
+            .indexes(5, 5, 5)
+            .revision(5)
+            .peers(
+                active.stream()
+                    .map(it -> new NodeStatus.Peer(ALL.get(it), "replicate", 5, 0, true, true, 1))
+                    .toList())
+            .build();
     return new MemberObservation(status, List.of(SECRET), List.of());
   }
 
@@ -138,33 +122,11 @@ class ClusterFrameBuilderTest {
     var pair = List.of(new Member("left", new UUID(0, 0)), new Member("right", new UUID(0, 1)));
     NodeStatus some = member(0, "follower", 1, Optional.empty(), List.of()).status();
     return new MemberObservation(
-        new NodeStatus(
-            pair.getFirst(),
-            some.state(),
-            some.clusterId(),
-            some.role(),
-            1,
-            Optional.empty(),
-            new ConfigurationView(1, true, pair, List.of(), List.of(), List.of()),
-            1,
-            1,
-            1,
-            1,
-            1,
-            1,
-            0,
-            1,
-            List.of(),
-            "safe",
-            List.of(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty()),
+        new NodeStatusBuilder(pair.getFirst(), some.state(), some.role())
+            .cluster(
+                some.clusterId(),
+                new ConfigurationView(1, true, pair, List.of(), List.of(), List.of()))
+            .build(),
         List.of(),
         List.of());
   }

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sys.storage.harness.fixtures.NodeStatusBuilder;
 import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.NodeStatus;
@@ -37,33 +38,11 @@ class SurveyTest {
           .statuses()
           .put(
               member.name(),
-              new NodeStatus(
-                  member,
-                  state,
-                  Optional.of(ID),
-                  "pre-candidate",
-                  term,
-                  Optional.empty(),
-                  configuration,
-                  1,
-                  0,
-                  0,
-                  index,
-                  index,
-                  term,
-                  0,
-                  0,
-                  List.of(),
-                  "safe",
-                  List.of(),
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.empty()));
+              new NodeStatusBuilder(member, state, "pre-candidate")
+                  .cluster(Optional.of(ID), configuration)
+                  .term(term, Optional.empty())
+                  .indexes(0, 0, index)
+                  .build());
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import sys.storage.harness.fixtures.NodeStatusBuilder;
 import sys.storage.harness.lab.terminal.Terminal;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.ConfigurationView;
@@ -116,32 +117,11 @@ class MemberTableTest {
   }
 
   private static NodeStatus status(Member member, ConfigurationView configuration, long commit) {
-    return new NodeStatus(
-        member,
-        NodeStatus.ACTIVE,
-        Optional.of(UUID.randomUUID()),
-        NodeStatus.LEADER,
-        3,
-        Optional.of(MEMBER),
-        configuration,
-        1,
-        commit,
-        1233,
-        1234,
-        1234,
-        3,
-        0,
-        1200,
-        List.of(),
-        "safe",
-        List.of(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    return new NodeStatusBuilder(member, NodeStatus.ACTIVE, NodeStatus.LEADER)
+        .cluster(Optional.of(UUID.randomUUID()), configuration)
+        .term(3, Optional.of(MEMBER))
+        .indexes(1233, commit, 1234)
+        .revision(1200)
+        .build();
   }
 }
