@@ -66,6 +66,17 @@ public interface Disk {
   long usableBytes(Path directory) throws IOException;
 
   /**
+   * Finds out whether {@link #usableBytes} is too low, if that takes a trial. May fill the volume
+   * for a moment.
+   */
+  default void lookForRoom() throws IOException {}
+
+  /** Whether a refused write has shown that less fits than the file system says. Does not block. */
+  default boolean hasHiddenLimit() {
+    return false;
+  }
+
+  /**
    * Takes an exclusive lock on a file. The lock is released when the result is closed or the
    * process exits.
    *

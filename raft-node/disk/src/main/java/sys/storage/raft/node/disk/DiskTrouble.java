@@ -7,6 +7,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
+import java.util.stream.Stream;
 
 /** Describes I/O errors. The message of many JDK exceptions is only the name of the file. */
 public final class DiskTrouble {
@@ -38,8 +39,10 @@ public final class DiskTrouble {
     };
   }
 
-  /** Whether an operation has failed because the volume is full. */
+  /** Whether an operation has failed for lack of blocks, inodes or quota. */
   public static boolean isNoSpace(IOException failure) {
-    return String.valueOf(failure.getMessage()).contains("No space left on device");
+    String message = String.valueOf(failure.getMessage());
+    return Stream.of("No space left on device", "quota exceeded", "Quota exceeded")
+        .anyMatch(message::contains);
   }
 }

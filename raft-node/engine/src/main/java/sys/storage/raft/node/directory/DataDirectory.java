@@ -1,16 +1,19 @@
 package sys.storage.raft.node.directory;
 
 import java.io.Closeable;
+import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.configuration.StaticPeers;
 import sys.storage.raft.node.disk.Disk;
+import sys.storage.raft.node.disk.DiskFile;
 import sys.storage.raft.node.disk.LocalDisk;
 
 /**
@@ -71,18 +74,8 @@ public final class DataDirectory implements Closeable {
     try {
       disk.createDirectories(root);
       return openLocked(disk, root, memberName, place, incarnations);
-    } catch (FileAlreadyExistsException e) {
-      throw new IOException(
-          ("the data directory %s cannot be created: %s is a file; specify a directory with"
-                  + " --data-dir")
-              .formatted(root, e.getFile()),
-          e);
-    } catch (AccessDeniedException e) {
-      throw new IOException(
-          ("the data directory %s cannot be used: user %s has no access to %s; change its owner,"
-                  + " or specify another directory with --data-dir")
-              .formatted(root, System.getProperty("user.name"), e.getFile()),
-          e);
+    } catch (FileSystemException e) {
+      throw AccessAdvice.explain(root, e);
     }
   }
 
@@ -236,6 +229,23 @@ public final class DataDirectory implements Closeable {
   /** Returns how many bytes can still be written to the volume. */
   public long usableBytes() throws IOException {
     return disk.usableBytes(root);
+  }
+
+  /** Returns the size of the files of the log and the snapshots, including unfinished ones. */
+  public static long usedBytes(Disk disk, Path root) throws IOException {
+    return bytesOf(disk, root.resolve(LOG)) + bytesOf(disk, root.resolve(SNAPSHOTS));
+  }
+
+  public static long bytesOf(Disk disk, Path part) throws IOException {
+    long bytes = 0;
+    for (String name : disk.exists(part) ? disk.list(part) : List.<String>of()) {
+      try (DiskFile file = disk.open(part.resolve(name))) {
+        bytes += file.size();
+      } catch (NoSuchFileException | FileNotFoundException _) {
+        // Another thread has just deleted or renamed the file.
+      }
+    }
+    return bytes;
   }
 
   /** Releases the lock. */

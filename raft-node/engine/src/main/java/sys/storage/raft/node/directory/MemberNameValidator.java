@@ -25,6 +25,11 @@ public final class MemberNameValidator {
           "the member name has %d characters, the limit is %d"
               .formatted(name.length(), MAX_LENGTH));
     }
+    if (name.contains("_")) {
+      throw new IllegalArgumentException(
+          "member name '%s' must be a host name, which has no '_': use '%s', and give the member's container that host name too (docker run --hostname, or hostname: in Compose)"
+              .formatted(name, name.replace('_', '-')));
+    }
     if (!LABELS.matcher(name).matches()) {
       throw new IllegalArgumentException(
           "member name '%s' must be a host name: letters, digits, '-' and '.', as in demo-0. For any other host, such as an IPv6 address, use --peer-host=NAME=HOST"

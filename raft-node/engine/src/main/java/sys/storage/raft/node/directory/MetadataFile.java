@@ -38,8 +38,12 @@ final class MetadataFile {
     }
     DataDirectoryMetadata metadata = found.orElseThrow();
     if (!metadata.memberName().equals(memberName)) {
+      if (metadata.clusterId().isEmpty()) {
+        // A container gets a new host name each time, and a blank member has promised nothing yet.
+        return begin(memberName, place, incarnations);
+      }
       throw new IOException(
-          "%s is the data directory of member '%s', not of '%s': give each member its own directory. A member with a new address keeps its name: use --peer-host=NAME=HOST"
+          "%1$s is the data directory of member '%2$s', not of '%3$s': give each member its own directory. A member keeps its name: pass --name=%2$s, and give its container that host name. For a new address, use --peer-host=NAME=HOST"
               .formatted(root, metadata.memberName(), memberName));
     }
     Optional<String> home = place.home(metadata.place());

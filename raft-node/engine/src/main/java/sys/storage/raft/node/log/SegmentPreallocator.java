@@ -42,7 +42,8 @@ final class SegmentPreallocator {
 
   /**
    * How often to retry after a "no space" error although the volume reports free space. The retries
-   * are limited, because a volume that has run out of inodes would fail that way forever.
+   * are limited, because waiting cannot help such a volume. Under a quota, the disk reports no free
+   * space after the first error.
    */
   private static final int RETRIES_WITH_ROOM = 3;
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import sys.storage.raft.node.member.RetryableRefusal.Why;
 import sys.storage.raft.node.state.command.CommandCodec;
@@ -43,6 +44,16 @@ final class CapacityCheck {
   private final Map<Resource, Allowance> allowances = new ConcurrentHashMap<>();
   private volatile SizeLimit sizeLimit = SizeLimit.NONE;
 
+  private volatile BooleanSupplier outdated = () -> false;
+
+  /**
+   * Holds values back once the last measurement proves too high. They could use up the log's last
+   * segment before the next one.
+   */
+  void distrustWhen(BooleanSupplier outdated) {
+    this.outdated = outdated;
+  }
+
   /** Refuses larger commands as {@link Why#FULL}, which tells their clients not to retry. */
   void limitSize(SizeLimit limit) {
     sizeLimit = limit;
@@ -79,6 +90,10 @@ final class CapacityCheck {
 
   /** Admits an encoded command, or returns the reason for refusing it. */
   Optional<NodeBusyException> refusal(byte[] command) {
+    if (outdated.getAsBoolean() && writesValues(command)) {
+      return Optional.of(
+          new NodeBusyException(Why.OVERLOADED, "the volume has just refused data: retry later"));
+    }
     SizeLimit limit = sizeLimit;
     if (command.length > limit.bytes && writesValues(command)) {
       // The refusal triggers a snapshot, which shows whether deletions have freed space.

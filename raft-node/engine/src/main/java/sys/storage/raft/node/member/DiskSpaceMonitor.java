@@ -65,6 +65,10 @@ final class DiskSpaceMonitor {
    */
   void look(boolean snapshotsFail) {
     try {
+      if (shortOfRoom) {
+        storage.disk().lookForRoom();
+      }
+      boolean limitKnown = storage.disk().hasHiddenLimit();
       boolean transferring = transfers.update();
       VolumeUse use = storage.volumeUse();
       if (transferring && use.isShort()) {
@@ -87,6 +91,7 @@ final class DiskSpaceMonitor {
       boolean snapshotHelps = !snapshotsFail && use.unsavedBytes() > use.capacityBytes() / USED_UP;
       judge(use, logShrinks, snapshotHelps);
       limitSize(use, surplus > 0 || snapshotHelps);
+      room.distrustWhen(() -> !limitKnown && storage.disk().hasHiddenLimit());
       unreadable = false;
     } catch (IOException e) {
       if (!unreadable) {

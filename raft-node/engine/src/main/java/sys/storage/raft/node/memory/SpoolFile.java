@@ -13,14 +13,21 @@ import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import sys.storage.raft.node.fallback.BoundedIo;
 
 /**
  * A temporary file without a name, so that a crash leaves nothing behind. Thread-safe.
  *
- * @param key encrypts a file outside the data volume, and exists only in memory. Each position must
- *     then be written with one content only
+ * @param outside empty for a file on the data volume
  */
-record SpoolFile(FileChannel channel, Optional<SecretKey> key) {
+record SpoolFile(FileChannel channel, Optional<Outside> outside) {
+
+  /**
+   * @param key encrypts the file, and exists only in memory. Each position must be written with one
+   *     content only
+   */
+  record Outside(SecretKey key, BoundedIo io) {}
+
   private static final int BLOCK_BYTES = 16;
   private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -28,10 +35,12 @@ record SpoolFile(FileChannel channel, Optional<SecretKey> key) {
     return new SpoolFile(open(directory), Optional.empty());
   }
 
-  static SpoolFile encrypted(Path directory) throws IOException {
+  static SpoolFile encrypted(Path directory, BoundedIo io) throws IOException {
     var key = new byte[BLOCK_BYTES];
     RANDOM.nextBytes(key);
-    return new SpoolFile(open(directory), Optional.of(new SecretKeySpec(key, "AES")));
+    return new SpoolFile(
+        io.call(() -> open(directory)),
+        Optional.of(new Outside(new SecretKeySpec(key, "AES"), io)));
   }
 
   private static FileChannel open(Path directory) throws IOException {
@@ -45,17 +54,39 @@ record SpoolFile(FileChannel channel, Optional<SecretKey> key) {
 
   /** Writes some of the bytes, and returns their number. */
   int write(ByteBuffer bytes, long position) throws IOException {
-    return channel.write(key.isEmpty() ? bytes : crypt(bytes, position), position);
+    if (outside.isEmpty()) {
+      return channel.write(bytes, position);
+    }
+    ByteBuffer encrypted = crypt(bytes, position);
+    return outside.get().io().call(() -> channel.write(encrypted, position));
   }
 
   /** Reads some bytes, and returns their number, or -1 at the end of the file. */
   int read(ByteBuffer into, long position) throws IOException {
-    int start = into.position();
-    int length = channel.read(into, position);
-    if (key.isPresent() && length > 0) {
-      into.put(start, crypt(into.slice(start, length), position), 0, length);
+    if (outside.isEmpty()) {
+      return channel.read(into, position);
     }
+    ByteBuffer encrypted = ByteBuffer.allocate(into.remaining());
+    int length = outside.get().io().call(() -> channel.read(encrypted, position));
+    into.put(crypt(encrypted.flip(), position));
     return length;
+  }
+
+  /** Closing frees the file's blocks, so it can hang like a write. */
+  void close() throws IOException {
+    if (outside.isEmpty()) {
+      channel.close();
+    } else {
+      var _ =
+          outside
+              .get()
+              .io()
+              .submit(
+                  () -> {
+                    channel.close();
+                    return channel;
+                  });
+    }
   }
 
   /** Counter mode can start at any position, and decrypts as it encrypts. */
@@ -64,7 +95,7 @@ record SpoolFile(FileChannel channel, Optional<SecretKey> key) {
       byte[] counter =
           ByteBuffer.allocate(BLOCK_BYTES).putLong(Long.BYTES, position / BLOCK_BYTES).array();
       Cipher cipher = Cipher.getInstance("AES/CTR/NoPadding");
-      cipher.init(Cipher.ENCRYPT_MODE, key.orElseThrow(), new IvParameterSpec(counter));
+      cipher.init(Cipher.ENCRYPT_MODE, outside.orElseThrow().key(), new IvParameterSpec(counter));
       var _ = cipher.update(new byte[(int) (position % BLOCK_BYTES)]);
       ByteBuffer result = ByteBuffer.allocate(bytes.remaining());
       cipher.doFinal(bytes, result);

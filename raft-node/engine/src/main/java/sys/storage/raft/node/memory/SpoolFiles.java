@@ -6,6 +6,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raft.node.fallback.BoundedIo;
 
 /**
  * Opens and closes the temporary files of all {@link Spool}s. Thread-safe.
@@ -26,6 +27,7 @@ final class SpoolFiles {
 
   private final Path volume;
   private final Path temporary;
+  private final BoundedIo temporaryIo;
   private final long spareBytes;
   private final int most;
   private final Semaphore descriptors;
@@ -38,6 +40,7 @@ final class SpoolFiles {
   SpoolFiles(Path volume, Path temporary, ProcessLimits limits) {
     this.volume = volume;
     this.temporary = temporary;
+    this.temporaryIo = new BoundedIo(temporary.toString());
     // Slow clients must never take the room of the log or of the next snapshot.
     this.spareBytes = limits.spoolBytes() + 2 * limits.stateBytes();
     // The other half of the descriptors is for the log and the sockets.
@@ -52,7 +55,7 @@ final class SpoolFiles {
     try {
       return volume.toFile().getUsableSpace() >= spareBytes
           ? SpoolFile.plain(volume)
-          : SpoolFile.encrypted(temporary);
+          : SpoolFile.encrypted(temporary, temporaryIo);
     } catch (IOException e) {
       descriptors.release();
       throw e;
@@ -62,7 +65,7 @@ final class SpoolFiles {
   void close(SpoolFile file) {
     descriptors.release();
     try {
-      file.channel().close();
+      file.close();
     } catch (IOException e) {
       log.debug("a temporary file could not be closed", e);
     }

@@ -3,7 +3,6 @@ package sys.storage.raft.node.storage;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +19,6 @@ import sys.storage.raft.core.log.SnapshotReader;
 import sys.storage.raft.node.directory.DataDirectory;
 import sys.storage.raft.node.disk.CorruptionException;
 import sys.storage.raft.node.disk.Disk;
-import sys.storage.raft.node.disk.DiskFile;
 import sys.storage.raft.node.log.DurableLog;
 import sys.storage.raft.node.log.LogChange;
 import sys.storage.raft.node.snapshot.OpenSnapshotFile;
@@ -106,7 +104,7 @@ public final class NodeStorage implements Closeable {
             .clusterId()
             .orElseThrow(() -> new IllegalStateException(directory.root() + " is blank"));
     Disk disk = directory.disk();
-    long snapshotBytes = bytesOf(disk, directory.snapshotDirectory());
+    long snapshotBytes = DataDirectory.bytesOf(disk, directory.snapshotDirectory());
     int segmentBytes = segmentBytes(directory, options);
     StartupRead<SnapshotStore> checking =
         StartupRead.start(
@@ -142,24 +140,9 @@ public final class NodeStorage implements Closeable {
    */
   private static int segmentBytes(DataDirectory directory, StorageOptions options)
       throws IOException {
-    long room = directory.usableBytes();
-    for (Path part : List.of(directory.logDirectory(), directory.snapshotDirectory())) {
-      room += bytesOf(directory.disk(), part);
-    }
+    long room =
+        directory.usableBytes() + DataDirectory.usedBytes(directory.disk(), directory.root());
     return VolumeUse.segmentBytes(room, options.segmentBytes());
-  }
-
-  private static long bytesOf(Disk disk, Path directory) throws IOException {
-    if (!disk.exists(directory)) {
-      return 0;
-    }
-    long bytes = 0;
-    for (String name : disk.list(directory)) {
-      try (DiskFile file = disk.open(directory.resolve(name))) {
-        bytes += file.size();
-      }
-    }
-    return bytes;
   }
 
   /**
@@ -367,6 +350,10 @@ public final class NodeStorage implements Closeable {
    */
   public SnapshotInput openNewestSnapshot() throws IOException {
     return snapshots.openNewest();
+  }
+
+  public Disk disk() {
+    return directory.disk();
   }
 
   /** Measures how full the volume is. Any thread may call this. */

@@ -235,7 +235,9 @@ final class DataDirectoryTest {
 
   @Test
   void anotherMembersDirectoryIsRefused() throws IOException {
-    DataDirectory.open(parent, "demo-0").close();
+    try (DataDirectory directory = DataDirectory.open(parent, "demo-0")) {
+      directory.format(CLUSTER);
+    }
     assertThatThrownBy(() -> DataDirectory.open(parent, "demo-1"))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("is the data directory of member 'demo-0', not of 'demo-1'");
@@ -322,5 +324,17 @@ final class DataDirectoryTest {
             "sync metadata.json.tmp",
             "rename metadata.json",
             "syncDirectory data");
+  }
+
+  @Test
+  void aBlankDirectoryTakesANewNameAsANewIncarnation() throws IOException {
+    MemberId first;
+    try (DataDirectory directory = DataDirectory.open(parent, "f3ea162589b5")) {
+      first = directory.member();
+    }
+    try (DataDirectory directory = DataDirectory.open(parent, "kv1")) {
+      assertThat(directory.member().name()).isEqualTo("kv1");
+      assertThat(directory.member().incarnation()).isNotEqualTo(first.incarnation());
+    }
   }
 }

@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import sys.storage.harness.disk.MemoryDisk;
+import sys.storage.raft.node.directory.QuotaAwareDisk;
 
 class SegmentPreallocatorTest {
 
@@ -42,6 +45,18 @@ class SegmentPreallocatorTest {
     SegmentPreallocator supply = failing(Integer.MAX_VALUE, "No space left on device");
 
     assertThatThrownBy(() -> supply.take(1, SEGMENT_BYTES)).hasMessageContaining("No space left");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"No space left on device", "Disk quota exceeded", "Quota exceeded"})
+  void theLogWaitsForAsLongAsAQuotaRefuses(String error) throws IOException {
+    var _ = failing(6, error);
+    var _ =
+        new SegmentPreallocator(
+                new QuotaAwareDisk(disk, Path.of("/")), DIRECTORY, SEGMENT_BYTES, Runnable::run)
+            .take(1, SEGMENT_BYTES);
+
+    assertThat(disk.content(DIRECTORY.resolve(Segment.name(1)))).hasSize(SEGMENT_BYTES);
   }
 
   @Test

@@ -49,7 +49,8 @@ public final class FileWatch implements AutoCloseable {
    */
   public FileWatch(String warning, Reload reload) {
     this.warning = warning;
-    this.thread = Thread.ofVirtual().name("file-watch").unstarted(() -> repeat(reload));
+    // A virtual thread would occupy its carrier while the file system hangs.
+    this.thread = Thread.ofPlatform().daemon().name("file-watch").unstarted(() -> repeat(reload));
   }
 
   /**
