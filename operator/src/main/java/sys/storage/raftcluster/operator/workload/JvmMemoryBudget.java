@@ -24,7 +24,7 @@ final class JvmMemoryBudget {
 
   /**
    * The variable that passes the memory sizes to an image that starts {@code java} directly. It is
-   * needed because only the script {@code bin/raft-node} reads {@link #HEAP} and {@link #DATA}.
+   * needed for images up to 0.4.0, and saves later ones a second start of the JVM.
    */
   static final String JVM = "JDK_JAVA_OPTIONS";
 

@@ -28,17 +28,20 @@ import sys.storage.raft.core.InvariantViolation;
 import sys.storage.raft.node.backup.BackupCommands;
 import sys.storage.raft.node.command.EtcdMoveCommand;
 import sys.storage.raft.node.command.ExportCommand;
+import sys.storage.raft.node.command.HealthCommand;
 import sys.storage.raft.node.command.RecoverCommand;
 import sys.storage.raft.node.command.RestoreCommand;
 import sys.storage.raft.node.command.VotersCommand;
 import sys.storage.raft.node.disk.CorruptionException;
 import sys.storage.raft.node.disk.DiskTrouble;
 import sys.storage.raft.node.fallback.ThreadFallback;
+import sys.storage.raft.node.host.SystemdNotifier;
 import sys.storage.raft.node.limits.ProcessSizing;
 import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.memory.ProcessLimits;
 import sys.storage.raft.node.process.HostTemplatePeerAddresses;
+import sys.storage.raft.node.process.ImageDefaults;
 import sys.storage.raft.node.process.NodeProcess;
 import sys.storage.raft.node.process.OpenFileLimitCheck;
 import sys.storage.raft.node.process.SigtermHandler;
@@ -86,6 +89,9 @@ public final class Main implements Callable<Integer> {
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
   }
 
+  /** The entry point of the image sets this property. */
+  private static final boolean IN_IMAGE = Boolean.getBoolean("raft.image");
+
   private static final int CANNOT_START = 1;
   private static final int STORAGE_FAILED = 3;
   private static final int INVARIANT_VIOLATED = 4;
@@ -97,7 +103,7 @@ public final class Main implements Callable<Integer> {
 
   /** Matches an argument that names a subcommand, asks for their list, or names a file of more. */
   static final Pattern NEEDS_SUBCOMMANDS =
-      Pattern.compile("restore|export|voters|recover|etcd|--help.*|-V*h.*|@.*");
+      Pattern.compile("restore|export|voters|recover|health|etcd|--help.*|-V*h.*|@.*");
 
   @Spec private CommandSpec spec;
 
@@ -106,7 +112,8 @@ public final class Main implements Callable<Integer> {
       names = "--single",
       description =
           "Run a store of one member, and create it if the data directory is empty. Changes the"
-              + " defaults to --name=localhost, --bind-address=127.0.0.1 and --data-dir=raft-data.")
+              + " defaults to --name=localhost, --bind-address=127.0.0.1 and --data-dir=raft-data"
+              + " (in the image, /data).")
   private boolean single;
 
   @Mixin private NodeSettings settings;
@@ -119,6 +126,9 @@ public final class Main implements Callable<Integer> {
 
   /** Runs until a signal stops the process. */
   public static void main(String[] args) {
+    if (IN_IMAGE) {
+      applyVariables();
+    }
     ProcessSizing.fit(Main.class, args);
     LongReads.reserveCarrier();
     // Configure logging now, because the subcommands do not. By default, Logback prints the debug
@@ -130,7 +140,30 @@ public final class Main implements Callable<Integer> {
             ? commandLine(args)
             : configured(new CommandLine(new Main()));
     BackupCommands.addTo(program, args);
-    System.exit(program.execute(args));
+    int exitCode = program.execute(args);
+    LogSetup.flush();
+    System.exit(exitCode);
+  }
+
+  private static void applyVariables() {
+    try {
+      ProcessSizing.applyVariables(Main.class);
+    } catch (IllegalArgumentException e) {
+      System.err.println(Printable.of(String.valueOf(e.getMessage())));
+      System.exit(CommandLine.ExitCode.USAGE);
+    } catch (IOException e) {
+      log.warn(
+          "RAFT_HEAP, RAFT_DIRECT_MEMORY and JAVA_OPTS have no effect ({}): use JDK_JAVA_OPTIONS",
+          e.getMessage());
+    }
+  }
+
+  private static void halt(int exitCode) {
+    try {
+      LogSetup.flush();
+    } finally {
+      Runtime.getRuntime().halt(exitCode);
+    }
   }
 
   /** Returns the program with its subcommands. It has {@code etcd} only if an argument names it. */
@@ -140,7 +173,8 @@ public final class Main implements Callable<Integer> {
         .addSubcommand(RestoreCommand.class)
         .addSubcommand(ExportCommand.class)
         .addSubcommand(VotersCommand.class)
-        .addSubcommand(RecoverCommand.class);
+        .addSubcommand(RecoverCommand.class)
+        .addSubcommand(HealthCommand.class);
     if (List.of(arguments).contains("etcd")) {
       commandLine.addSubcommand(EtcdMoveCommand.class);
     }
@@ -167,6 +201,9 @@ public final class Main implements Callable<Integer> {
     try {
       if (single) {
         SingleMember.adjust(settings, this::isGiven);
+        if (IN_IMAGE) {
+          ImageDefaults.adjustSingleMember(settings, this::isGiven);
+        }
       }
       settings.check();
       NodeSettings.checkMemory(ProcessLimits.ofThisProcess());
@@ -174,6 +211,7 @@ public final class Main implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
     }
     LogSetup.configure(settings.logLevel, settings.logFormat);
+    LogSetup.writeInBackground();
     warnOfSettings();
     OpenFileLimitCheck.check();
     ProcessSizing.report();
@@ -187,6 +225,7 @@ public final class Main implements Callable<Integer> {
           NodeProcess process = started.get();
           if (process == null) {
             log.info("stopped before start-up had completed");
+            LogSetup.flush();
           } else if (departing.compareAndSet(false, true)) { // A second SIGTERM skips the drain.
             log.info("shutting down: serving requests until the clients have left");
             process.depart();
@@ -222,8 +261,9 @@ public final class Main implements Callable<Integer> {
           process.adminPort());
       if (single) {
         SingleMember.createIfBlank(process.node());
-        SingleMember.announce(process, settings);
+        ThreadFallback.PROCESS.start("announce", () -> SingleMember.announce(process, settings));
       }
+      SystemdNotifier.run(System.getenv(), process::health);
       new CountDownLatch(1).await();
       return 0;
     } catch (CorruptionException e) {
@@ -257,6 +297,9 @@ public final class Main implements Callable<Integer> {
       variables.warnings(program.getCommandSpec()).forEach(warning -> log.warn("{}", warning));
     }
     PeerHosts.parse(settings.peerHost).warning().ifPresent(warning -> log.warn("{}", warning));
+    if (IN_IMAGE) {
+      ImageDefaults.warning(settings).ifPresent(warning -> log.warn("{}", warning));
+    }
   }
 
   /**
@@ -305,10 +348,10 @@ public final class Main implements Callable<Integer> {
       process.close();
     } catch (IOException e) {
       log.error("some resources could not be closed: {}", e.toString());
-      Runtime.getRuntime().halt(STORAGE_FAILED);
+      halt(STORAGE_FAILED);
     }
     log.info("stopped");
-    Runtime.getRuntime().halt(0);
+    halt(0);
   }
 
   /**
@@ -328,7 +371,7 @@ public final class Main implements Callable<Integer> {
               + " available after a restart, or on the other members",
           cause.toString());
       log.debug("at", cause);
-      Runtime.getRuntime().halt(STORAGE_FAILED);
+      halt(STORAGE_FAILED);
     }
 
     @Override
@@ -347,14 +390,13 @@ public final class Main implements Callable<Integer> {
       try {
         log.error("thread {} died, the member is stopping", thread.getName(), cause);
       } finally { // After an OutOfMemoryError, logging may fail too.
-        Runtime.getRuntime()
-            .halt(cause instanceof OutOfMemoryError ? OUT_OF_MEMORY : INVARIANT_VIOLATED);
+        halt(cause instanceof OutOfMemoryError ? OUT_OF_MEMORY : INVARIANT_VIOLATED);
       }
     }
 
     @Override
     public void invariantViolated(Throwable cause) {
-      Runtime.getRuntime().halt(report(cause));
+      halt(report(cause));
     }
   }
 }

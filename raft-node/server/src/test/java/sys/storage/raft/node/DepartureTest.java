@@ -11,12 +11,19 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import sys.storage.harness.patience.SpeedLimits;
 import sys.storage.raft.client.Member;
+import sys.storage.raft.client.admin.FaultRequest;
+import sys.storage.raft.client.admin.FaultRule;
 import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.testing.Http;
+import sys.storage.raft.node.testing.LogWatch;
 import sys.storage.raft.node.testing.TestCluster;
 
 /** Members to which a Service still sends clients, although they leave or have left. */
@@ -44,6 +51,35 @@ class DepartureTest {
       CompletableFuture<Void> departure = CompletableFuture.runAsync(leaving.process()::depart);
       await().atMost(PATIENCE).until(departure::isDone);
       assertThat(cluster.leader()).isNotSameAs(leaving);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("long")
+  void aStoppingLeaderWaitsAWhileForItsSuccessorsOwnMajority(boolean cut, @TempDir Path directory)
+      throws Exception {
+    try (var cluster = TestCluster.withFaults(directory, 3);
+        var log = new LogWatch()) {
+      TestNode leaving = cluster.leader();
+      List<TestNode> others = cluster.nodes().stream().filter(it -> it != leaving).toList();
+      MemberId third = others.getLast().id();
+      await("a link between the followers")
+          .until(() -> others.getFirst().process().transport().reaches(third));
+      if (cut) {
+        var rules =
+            List.of(
+                FaultRule.drop(FaultRule.Direction.SEND, third.name()),
+                FaultRule.drop(FaultRule.Direction.RECEIVE, third.name()));
+        TestCluster.ok(
+            others.getFirst().admin().inject(new FaultRequest.Inject("cut", 600_000, rules)));
+      }
+
+      leaving.process().depart();
+
+      assertThat(log.messages())
+          .filteredOn(it -> it.contains("majority without this member"))
+          .hasSize(cut ? 1 : 0);
     }
   }
 

@@ -1,20 +1,24 @@
 package sys.storage.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sys.storage.raft.node.limits.JvmVariables;
 
 /**
  * What {@code bin/raft-node} passes to a Java runtime that has no compiler and prints its
- * arguments.
+ * arguments. The image must read the variables in the same way.
  */
 class LauncherTest {
 
@@ -49,6 +53,8 @@ class LauncherTest {
   void theUsualSpellingsOfASizeMeanTheSame(String size) throws Exception {
     for (var option : OPTIONS.entrySet()) {
       assertThat(launch(option.getKey(), size, 0)).contains(option.getValue() + "2097152k ");
+      assertThat(JvmVariables.missingOptions(Map.of(option.getKey(), size), List.of()))
+          .contains(option.getValue() + "2097152k");
     }
   }
 
@@ -71,7 +77,17 @@ class LauncherTest {
   void anyOtherSizeIsAnInvalidSetting(String size) throws Exception {
     for (String variable : OPTIONS.keySet()) {
       assertThat(launch(variable, size, 2)).contains(variable + " '" + size + "'", "2Gi");
+      assertThatThrownBy(() -> JvmVariables.missingOptions(Map.of(variable, size), List.of()))
+          .hasMessageContaining(variable + " '" + size + "'");
     }
+  }
+
+  @Test
+  void aPodOfTheOperatorStartsItsJvmOnlyOnce() {
+    assertThat(
+            JvmVariables.missingOptions(
+                Map.of("RAFT_HEAP", "256m"), List.of("-Xmx256m", "-Xmx256m")))
+        .isEmpty();
   }
 
   private String launch(String variable, String value, int exitCode) throws Exception {

@@ -1,6 +1,7 @@
 package sys.storage.raft.node.adminapi;
 
 import io.javalin.http.Context;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -8,13 +9,14 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.tls.UnusableFileException;
 import sys.storage.raft.client.tls.UnusableFileException.Reason;
+import sys.storage.raft.node.fallback.BoundedIo;
 import sys.storage.raft.node.problem.ProblemException;
 import sys.storage.raft.node.tls.FileWatch;
 
 /**
  * Admits only requests that carry a secret of the admin API. The secrets file is read on every
- * call, so a new secret takes effect at once. While the file is unusable, the secrets that were
- * last read stay valid.
+ * call, so a new secret takes effect at once. While the file is unusable or hangs, the secrets that
+ * were last read stay valid.
  */
 public final class AdminAuthenticator implements AutoCloseable {
 
@@ -26,6 +28,7 @@ public final class AdminAuthenticator implements AutoCloseable {
   private final Optional<String> piped;
 
   private final FileWatch watch = new FileWatch("the admin secrets were rejected: ", this::reload);
+  private final BoundedIo io = new BoundedIo("--admin-secrets");
   private volatile AdminSecrets known = AdminSecrets.NONE;
 
   /**
@@ -41,7 +44,7 @@ public final class AdminAuthenticator implements AutoCloseable {
       log.warn(
           "the admin API is open: anyone who can reach its port can reconfigure or destroy the"
               + " cluster. Protect it with --admin-secrets");
-    } else if (secrets().values().isEmpty()) {
+    } else if (tryReload().values().isEmpty()) {
       log.warn(
           "the admin API is closed until {} contains a secret: one per line, each with 16 to 512"
               + " letters, digits or characters from -._~+/",
@@ -50,13 +53,26 @@ public final class AdminAuthenticator implements AutoCloseable {
     file.ifPresent(_ -> watch.start());
   }
 
-  /** Returns the current secrets, which this member also uses to call other members. */
+  /**
+   * Returns the secrets that were last read, with which this member calls others. Does not block.
+   */
   public AdminSecrets secrets() {
+    return known;
+  }
+
+  private AdminSecrets freshSecrets() {
+    try {
+      return io.call(this::tryReload);
+    } catch (IOException _) {
+      return known;
+    }
+  }
+
+  private AdminSecrets tryReload() {
     try {
       reload();
-    } catch (UnusableFileException e) {
+    } catch (UnusableFileException _) {
       // The watch reports the problem.
-
     }
     return known;
   }
@@ -97,7 +113,7 @@ public final class AdminAuthenticator implements AutoCloseable {
     if (file.isEmpty()) {
       return;
     }
-    AdminSecrets secrets = secrets();
+    AdminSecrets secrets = freshSecrets();
     if (secrets.values().isEmpty()) {
       throw ProblemException.unauthorized(
           "the admin API of this member is closed: %s contains no secret yet"

@@ -1,8 +1,10 @@
-package sys.storage.raft.node.limits;
+package sys.storage.raft.node.host;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static sys.storage.raft.node.host.CLibrary.function;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -22,7 +24,7 @@ import java.util.List;
  * {@code execv} keeps the process ID, the environment and the standard streams, so whoever started
  * the process notices nothing.
  */
-final class Relaunch {
+public final class Relaunch {
 
   private static final int STDERR = 2;
   private static final int F_SETFD = 2;
@@ -35,16 +37,27 @@ final class Relaunch {
    *
    * @throws IOException if the JVM cannot be replaced. It can then keep running
    */
-  static void with(List<String> options, Class<?> main) throws IOException {
-    // This charset keeps every byte, whatever the locale is.
-    String line = Files.readString(Path.of("/proc/self/cmdline"), ISO_8859_1);
-    var words = new ArrayList<>(List.of(line.split("\0", -1)));
-    words.removeLast(); // The last word also ends with a zero.
+  public static void with(List<String> options, Class<?> main) throws IOException {
+    List<String> words = commandLine("self");
     int position = words.indexOf(main.getName());
     if (position < 0) {
       throw new IOException("the command line does not name " + main.getName());
     }
-    words.addAll(position, options);
+    words.addAll(
+        position, options.stream().map(it -> new String(it.getBytes(UTF_8), ISO_8859_1)).toList());
+    execute(words);
+  }
+
+  /** Returns the words of a process with one character for each byte, whatever the locale is. */
+  static List<String> commandLine(String process) throws IOException {
+    String line = Files.readString(Path.of("/proc", process, "cmdline"), ISO_8859_1);
+    var words = new ArrayList<>(List.of(line.split("\0", -1)));
+    words.removeLast(); // The last word also ends with a zero.
+    return words;
+  }
+
+  /** Replaces this JVM by one with that command line. Never returns normally. */
+  static void execute(List<String> words) throws IOException {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment arguments = arena.allocate(ADDRESS, words.size() + 1L);
       for (int i = 0; i < words.size(); i++) {
@@ -87,12 +100,5 @@ final class Relaunch {
     } catch (NoSuchFileException _) {
       return false; // Another thread has closed it.
     }
-  }
-
-  @SuppressWarnings("restricted") // jvm.options enables native access.
-  private static MethodHandle function(
-      String name, FunctionDescriptor signature, Linker.Option... options) {
-    Linker linker = Linker.nativeLinker();
-    return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), signature, options);
   }
 }

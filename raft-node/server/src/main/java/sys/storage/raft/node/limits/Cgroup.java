@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Reads the limits of this process from cgroup v1 or v2. A file that is missing or unreadable sets
@@ -22,10 +23,15 @@ final class Cgroup {
   /** Version 1 writes "no limit" as a number near 2^63, which depends on the page size. */
   private static final long UNLIMITED = 1L << 60;
 
+  /** The MiB of a machine that stay free for its kernel and its services. */
+  static final long SYSTEM_MEMORY = 128;
+
   // Each list has the process's own directory first, and then those of its parents.
   private final List<Path> memory;
   private final List<Path> pids;
   private final List<Path> cpu;
+
+  private final OptionalLong machine;
 
   /**
    * @param process the directory {@code /proc/self}
@@ -36,27 +42,40 @@ final class Cgroup {
     memory = directories("memory", groups, mounts);
     pids = directories("pids", groups, mounts);
     cpu = directories("cpu", groups, mounts);
+    machine =
+        read(process.resolveSibling("meminfo"))
+            .lines()
+            .filter(line -> line.startsWith("MemTotal:"))
+            .flatMapToLong(line -> limit(line.replaceAll("\\D", "")))
+            .map(kibibytes -> Math.max(1, (kibibytes >> 10) - SYSTEM_MEMORY))
+            .findFirst();
+  }
+
+  /** Returns the MiB that the machine leaves to its programs. They count like a parent's limit. */
+  OptionalLong machineMemory() {
+    return machine;
   }
 
   /** Reads the limits, which may change while the process runs. */
   CgroupLimits limits() {
-    OptionalLong lowest =
+    LongStream ofGroups =
         LongStream.concat(
                 memory.stream().flatMapToLong(Cgroup::memoryLimit),
                 memory.stream().limit(1).flatMapToLong(Cgroup::inheritedMemoryLimit))
-            .map(bytes -> bytes >> 20)
-            .min();
+            .map(bytes -> bytes >> 20);
+    OptionalLong lowest = LongStream.concat(ofGroups, machine.stream()).min();
     return new CgroupLimits(
         lowest,
-        lowest.isPresent() && memoryLimit(memory.getFirst()).findAny().isEmpty(),
+        lowest.isPresent()
+            && memory.stream().limit(1).flatMapToLong(Cgroup::memoryLimit).findAny().isEmpty(),
         pids.stream().flatMapToLong(group -> limit(read(group.resolve("pids.max")))).min(),
         cpu.stream().flatMapToLong(Cgroup::processors).min());
   }
 
   private static LongStream memoryLimit(Path group) {
-    return LongStream.concat(
-        limit(read(group.resolve("memory.max"))),
-        limit(read(group.resolve("memory.limit_in_bytes"))));
+    // Above memory.high, the kernel throttles a process so much that it no longer answers.
+    return Stream.of("memory.max", "memory.high", "memory.limit_in_bytes")
+        .flatMapToLong(name -> limit(read(group.resolve(name))));
   }
 
   private static LongStream inheritedMemoryLimit(Path group) {

@@ -3,11 +3,12 @@ package sys.storage.raft.node.limits;
 import java.util.OptionalLong;
 
 /**
- * The lowest limits of a cgroup and its parents. A value is empty if there is no limit.
+ * The lowest limits of a cgroup, its parents and the machine. A value is empty if there is no
+ * limit.
  *
  * @param memory in MiB
- * @param memoryIsShared whether only a parent limits the memory. Other processes then need a part
- *     of it: Kubernetes, for example, limits all pods of a machine together
+ * @param memoryIsShared whether only a parent or the machine limits the memory. Other processes
+ *     then need a part of it: Kubernetes, for example, limits all pods of a machine together
  * @param tasks the number of threads and processes
  * @param processors the CPU quota, rounded up
  */

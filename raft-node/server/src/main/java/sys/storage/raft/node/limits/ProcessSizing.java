@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raft.node.host.Relaunch;
 
 /** Applies {@link Sizing} to this process. Thread-safe. */
 public final class ProcessSizing {
@@ -52,6 +53,19 @@ public final class ProcessSizing {
   }
 
   /**
+   * Starts the program again with the options that its variables ask for. The image needs that,
+   * because it has no shell for {@code bin/raft-node}.
+   *
+   * @throws IllegalArgumentException when a variable is invalid
+   */
+  public static void applyVariables(Class<?> main) throws IOException {
+    List<String> missing = JvmVariables.missingOptions(System.getenv(), CURRENT.get().options());
+    if (!missing.isEmpty()) {
+      Relaunch.with(missing, main);
+    }
+  }
+
+  /**
    * By default, the JVM adds up to 256 carriers while virtual threads log or fsync, and fails those
    * calls if the system refuses one. Only a member with few processors needs such substitutes, and
    * it keeps them unless tasks are scarce.
@@ -73,16 +87,25 @@ public final class ProcessSizing {
     Sizing sizing = CURRENT.get();
     if (!sizing.limits().equals(CgroupLimits.NONE)) {
       log.info(
-          "within the limits of its cgroup, the member uses {} processors, {}",
+          "within the limits of its cgroup and its machine, the member uses {} processors, {}",
           sizing.visibleProcessors(),
           Sizing.text(sizing.running()));
     }
-    sizing.problem().ifPresent(problem -> log.warn("{}", problem));
+    problem().ifPresent(problem -> log.warn("{}", problem));
   }
 
   /** Returns what does not fit the limits, as they were at most a second ago, and what to do. */
   public static Optional<String> problem() {
-    return CURRENT.get().problem();
+    Sizing sizing = CURRENT.get();
+    boolean byMachine =
+        CGROUP.machineMemory().isPresent()
+            && CGROUP.machineMemory().equals(sizing.limits().memory());
+    String origin =
+        byMachine
+            ? ". The memory limit is the machine's memory, less %d MiB for the system"
+                .formatted(Cgroup.SYSTEM_MEMORY)
+            : "";
+    return sizing.problem().map(problem -> problem + origin);
   }
 
   public static ThreadBudget threads() {

@@ -2,6 +2,7 @@ package sys.storage.raft.node.process;
 
 import java.time.Duration;
 import java.util.List;
+import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.admin.ClusterAlarms;
 import sys.storage.raft.node.admin.PeriodicCheck;
@@ -48,12 +49,25 @@ final class BackgroundWork implements AutoCloseable {
             PeriodicCheck.start(
                 "advertised-urls", CHECK_INTERVAL, () -> engine.addresses.askPeers(reports)),
             PeriodicCheck.start("clocks-and-tokens", CHECK_INTERVAL, this::compareWithPeers),
+            PeriodicCheck.start("voter-links", CHECK_INTERVAL, this::keepLinks),
             PeriodicCheck.start("split-restore", CHECK_INTERVAL, split::check));
     warning = UnsafeModeWarningLogger.start(options.safetyMode());
   }
 
   StartupGate gate() {
     return catchUp.gate();
+  }
+
+  /** Followers exchange no messages, but an election must not wait for their TLS handshakes. */
+  private void keepLinks() {
+    RaftNode node = engine.node;
+    Configuration configuration =
+        node.view().map(it -> it.status().configuration()).orElse(Configuration.EMPTY);
+    if (configuration.isVoter(node.self())) {
+      configuration.members().stream()
+          .filter(it -> configuration.isVoter(it) && !it.equals(node.self()))
+          .forEach(voter -> engine.transport.keepLink(node.clusterId().orElseThrow(), voter));
+    }
   }
 
   private void compareWithPeers() throws InterruptedException {

@@ -16,6 +16,7 @@ import sys.storage.raft.node.member.MemberView;
  * <ol>
  *   <li>The member reports that it is not ready, and hands leadership over.
  *   <li>It keeps accepting connections, because a Kubernetes Service learns of the shutdown late.
+ *   <li>It stays until the leader has a majority without it.
  *   <li>It stops listening, and only then sends its clients away, so that none comes back.
  *   <li>It finishes their calls, and closes their ports.
  *   <li>It finishes the requests that other members have forwarded.
@@ -67,6 +68,7 @@ final class Departure {
     keepListening();
     // The first attempt may have failed, or another member that stops may have chosen this one.
     LeadershipHandover.run(engine.node);
+    RemainingMajority.await(engine);
     finishCalls();
     LeadershipHandover.run(engine.node);
     engine.store.refuseForwarded();

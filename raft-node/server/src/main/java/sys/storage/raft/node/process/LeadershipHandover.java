@@ -24,12 +24,12 @@ final class LeadershipHandover {
 
   private LeadershipHandover() {}
 
-  /** Does nothing if the member is not the leader. Returns within a second. */
-  static void run(RaftNode node) {
+  /** Returns within a second, and says whether the member had a leadership to hand over. */
+  static boolean run(RaftNode node) {
     Optional<RaftMember> leading =
         node.member().filter(member -> member.status().role() == Role.LEADER);
     if (leading.isEmpty() || leading.get().status().configuration().voters().size() < 2) {
-      return;
+      return false;
     }
     RaftMember member = leading.get();
     CoreStatus status = member.status();
@@ -45,5 +45,6 @@ final class LeadershipHandover {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    return true;
   }
 }

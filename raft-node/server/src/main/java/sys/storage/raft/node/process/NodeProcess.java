@@ -8,14 +8,17 @@ import sys.storage.raft.node.admin.SplitRestoreDetector;
 import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.directory.DataDirectory;
 import sys.storage.raft.node.directory.FormerPeersFile;
+import sys.storage.raft.node.directory.QuotaAwareDisk;
 import sys.storage.raft.node.disk.Disk;
 import sys.storage.raft.node.disk.LocalDisk;
 import sys.storage.raft.node.etcd.PortBinding;
 import sys.storage.raft.node.fault.MemberFaultInjector;
+import sys.storage.raft.node.host.SystemdNotifier;
 import sys.storage.raft.node.limits.ProcessSizing;
 import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberOptions;
+import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.page.MemberFeed;
 import sys.storage.raft.node.port.PortContext;
@@ -62,7 +65,7 @@ public final class NodeProcess implements AutoCloseable {
       PeerAddresses addresses,
       FatalErrorHandler fatal)
       throws IOException {
-    var local = new LocalDisk();
+    var local = new QuotaAwareDisk(new LocalDisk(), settings.dataDir);
     Optional<MemberFaultInjector> faults =
         settings.faultInjection ? Optional.of(new MemberFaultInjector()) : Optional.empty();
     Disk disk = faults.map(injected -> injected.disk(local)).orElse(local);
@@ -153,6 +156,15 @@ public final class NodeProcess implements AutoCloseable {
     return clients.api().readinessProblem();
   }
 
+  public SystemdNotifier.Health health() {
+    Optional<MemberView> member = engine.node.view();
+    return new SystemdNotifier.Health(
+        clients.api().livenessProblem().isEmpty(),
+        member.isPresent(),
+        member.flatMap(it -> it.status().leader()).isPresent(),
+        readinessProblem());
+  }
+
   public int clientPort() {
     return clients.api().port();
   }
@@ -184,9 +196,14 @@ public final class NodeProcess implements AutoCloseable {
     }
   }
 
-  /** Transfers leadership, so that the cluster need not wait for an election. Takes at most 1 s. */
+  /**
+   * Transfers leadership, so that the cluster need not wait for an election. Takes a few seconds at
+   * most.
+   */
   public void handOver() {
-    LeadershipHandover.run(engine.node);
+    if (LeadershipHandover.run(engine.node)) {
+      RemainingMajority.await(engine);
+    }
   }
 
   /**

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.process;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,8 +52,7 @@ public final class SingleMember {
   }
 
   /** Waits until the member is ready, and logs that. A long wait is logged with its reason. */
-  public static void announce(NodeProcess process, NodeSettings settings)
-      throws InterruptedException {
+  public static void announce(NodeProcess process, NodeSettings settings) {
     long began = System.nanoTime();
     boolean warned = false;
     for (Optional<String> problem = process.readinessProblem();
@@ -62,7 +62,7 @@ public final class SingleMember {
         log.warn("the store is not ready yet: {}", problem.get());
         warned = true;
       }
-      Thread.sleep(POLL_INTERVAL);
+      Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
     }
     log.info("the store is ready, with its data in {}. Ctrl-C stops it", settings.dataDir);
   }

@@ -458,8 +458,8 @@ public final class NodeSettings {
     }
     require(
         valid || template.isEmpty(),
-        "%s '%s' must have the form https://HOST:PORT or http://HOST:PORT"
-            .formatted(flag, template));
+        "%s '%s' must have the form https://HOST:PORT or http://HOST:PORT%s"
+            .formatted(flag, template, PeerHosts.underscoreAdvice(template)));
   }
 
   public static void requirePort(String flag, int port) {

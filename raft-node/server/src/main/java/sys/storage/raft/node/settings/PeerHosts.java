@@ -49,8 +49,8 @@ public record PeerHosts(Map<String, String> listed, String template) {
     MemberNameValidator.check(name);
     if (!isHost(host(name))) {
       throw new IllegalArgumentException(
-          "--peer-host gives the host '%s', which is not a host name or an address without scheme and port"
-              .formatted(host(name)));
+          "--peer-host gives the host '%s', which is not a host name or an address without scheme and port%s"
+              .formatted(host(name), underscoreAdvice(host(name))));
     }
   }
 
@@ -65,6 +65,11 @@ public record PeerHosts(Map<String, String> listed, String template) {
 
   public URI address(String scheme, String name, int port) {
     return URI.create(scheme + "://" + bracketed(host(name)) + ":" + port);
+  }
+
+  /** Docker allows an underscore in the name of a container, but a URL does not. */
+  static String underscoreAdvice(String host) {
+    return host.contains("_") ? ". Give the container a host name without '_', and use that" : "";
   }
 
   static boolean isHost(String host) {

@@ -7,6 +7,8 @@ import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
@@ -17,6 +19,9 @@ public final class LogSetup {
   private static final String JSON = "json";
 
   private static final String LINE = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} %msg%n";
+
+  private static final String CONSOLE = "console";
+  private static final LogQueue QUEUE = new LogQueue();
 
   private LogSetup() {}
 
@@ -34,6 +39,7 @@ public final class LogSetup {
     encoder.start();
     var console = new ConsoleAppender<ILoggingEvent>();
     console.setContext(context);
+    console.setName(CONSOLE);
     console.setEncoder(encoder);
     console.start();
     var root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
@@ -42,6 +48,30 @@ public final class LogSetup {
     context.getLogger("sys.storage").setLevel(Level.toLevel(level));
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
+  }
+
+  /**
+   * Makes sure that no caller waits for the log's reader. The process must end with {@link #flush}.
+   */
+  public static void writeInBackground() {
+    var context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    var root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
+    QUEUE.setContext(context);
+    QUEUE.addAppender(root.getAppender(CONSOLE));
+    QUEUE.start();
+    root.addAppender(QUEUE);
+    root.detachAppender(CONSOLE);
+  }
+
+  /** Writes the waiting lines, for at most two seconds, and ends the log. */
+  public static synchronized void flush() {
+    QUEUE.stop();
+  }
+
+  static void showIn(MeterRegistry registry) {
+    FunctionCounter.builder("raft.dropped.log.lines", QUEUE, LogQueue::dropped)
+        .description("Log lines dropped because nothing read the member's output")
+        .register(registry);
   }
 
   private static Encoder<ILoggingEvent> text(LoggerContext context) {

@@ -82,6 +82,7 @@ public final class NodeMetrics {
         .tags("mode", mode.text())
         .register(registry);
     ProcessMetrics.register(registry);
+    LogSetup.showIn(registry);
     logWrite =
         Timer.builder("raft.log.write")
             .description("Duration of one log write, including its fsync")

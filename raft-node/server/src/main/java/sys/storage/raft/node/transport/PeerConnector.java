@@ -339,7 +339,7 @@ final class PeerConnector implements AutoCloseable {
       return proof;
     }
 
-    private boolean isAdmitted() {
+    boolean isAdmitted() {
       return authenticator.admits(proof != PeerProof.MISSING);
     }
 

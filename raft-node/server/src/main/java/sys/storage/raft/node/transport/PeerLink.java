@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
@@ -29,7 +30,7 @@ import sys.storage.raft.node.http.HttpRoute;
  * connections, batches the queued messages into frames, and compresses large frames.
  *
  * <p>While the peer is unreachable, messages are dropped, because Raft tolerates the loss and sends
- * newer ones. An idle link closes after a while.
+ * newer ones. An idle link closes after a while, unless its owner {@linkplain #keep keeps} it.
  */
 final class PeerLink implements AutoCloseable {
 
@@ -45,6 +46,7 @@ final class PeerLink implements AutoCloseable {
   private static final int MOST_AT_ONCE_BYTES = 64 << 10;
 
   private static final long IDLE_MILLIS = 15_000;
+  private static final long LOOK_MILLIS = 500;
   private static final long FIRST_BACKOFF_MILLIS = 20;
   private static final long LONGEST_BACKOFF_MILLIS = 400;
 
@@ -77,6 +79,11 @@ final class PeerLink implements AutoCloseable {
   /** Only the link's thread changes this field. */
   private volatile Optional<PeerConnector.Connection> connection = Optional.empty();
 
+  private record Reservation(UUID clusterId, long untilNanos) {}
+
+  private volatile Optional<Reservation> reservation = Optional.empty();
+
+  private long nextAdvanceNanos = System.nanoTime();
   private boolean reportedUnreachable;
 
   /** The number of messages that the link's thread has dequeued but not written. */
@@ -105,6 +112,12 @@ final class PeerLink implements AutoCloseable {
 
   MemberId peer() {
     return peer;
+  }
+
+  /** Keeps the connection open as if a message had just been sent, and opens it if necessary. */
+  void keep(UUID clusterId) {
+    reservation =
+        Optional.of(new Reservation(clusterId, System.nanoTime() + IDLE_MILLIS * 1_000_000));
   }
 
   /** Never blocks. */
@@ -193,9 +206,13 @@ final class PeerLink implements AutoCloseable {
     long backoffMillis = FIRST_BACKOFF_MILLIS;
     try {
       while (!closed.get()) {
-        Message first = queue.poll(IDLE_MILLIS, TimeUnit.MILLISECONDS);
+        Message first = queue.poll(LOOK_MILLIS, TimeUnit.MILLISECONDS);
         if (first == null) {
-          if (isIdle()) {
+          Optional<Reservation> kept =
+              reservation.filter(it -> it.untilNanos() - System.nanoTime() > 0);
+          if (kept.isPresent()) {
+            connectInAdvance(kept.get().clusterId());
+          } else if (isIdle()) {
             break;
           }
           continue;
@@ -218,6 +235,31 @@ final class PeerLink implements AutoCloseable {
     }
   }
 
+  private void connectInAdvance(UUID clusterId) throws InterruptedException {
+    if (connection.filter(it -> it.isOpen() && it.isAdmitted()).isPresent()
+        || System.nanoTime() - nextAdvanceNanos < 0) {
+      return;
+    }
+    try {
+      reconnect(clusterId);
+    } catch (IOException | RuntimeException e) {
+      nextAdvanceNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+      reportUnreachable(e);
+    }
+  }
+
+  private void reconnect(UUID clusterId) throws IOException, InterruptedException {
+    if (connection.isPresent()) {
+      connection.get().close();
+      connection = Optional.empty();
+      unreachable.accept(peer);
+    }
+    var pongs = new PongListener(silenceLimit, () -> unreachable.accept(peer));
+    connection = Optional.of(connector.connect(clusterId, peer, HttpRoute.PEER.path(), pongs));
+    log.info("connected to {} at {}", peer.name(), connection.get().address());
+    reportedUnreachable = false;
+  }
+
   /** Closing the connection would lose the bytes that a slow path has not delivered yet. */
   private boolean isIdle() {
     return System.nanoTime() - lastSentNanos > IDLE_MILLIS * 1_000_000
@@ -237,23 +279,14 @@ final class PeerLink implements AutoCloseable {
   }
 
   private void deliver(Message first) throws IOException, InterruptedException {
-    if (connection.isPresent() && !connection.get().isOpen()) {
-      if (System.nanoTime() - lastSentNanos < LONGEST_BACKOFF_MILLIS * 1_000_000) {
+    if (!isConnected()) {
+      if (connection.isPresent()
+          && System.nanoTime() - lastSentNanos < LONGEST_BACKOFF_MILLIS * 1_000_000) {
         throw new IOException(connection.get().whyClosed());
       }
       // The peer may have restarted while the link was unused. Dropping the messages of a handover
       // would hide the new leader from that peer until the next heartbeat.
-      connection.get().close();
-      connection = Optional.empty();
-      unreachable.accept(peer);
-    }
-    if (connection.isEmpty()) {
-      var pongs = new PongListener(silenceLimit, () -> unreachable.accept(peer));
-      connection =
-          Optional.of(
-              connector.connect(first.envelope().clusterId(), peer, HttpRoute.PEER.path(), pongs));
-      log.info("connected to {} at {}", peer.name(), connection.get().address());
-      reportedUnreachable = false;
+      reconnect(first.envelope().clusterId());
     }
     frame.start(first.envelope().clusterId(), self, peer);
     var framedChunks = new ArrayList<Message.SnapshotChunk>();
@@ -287,6 +320,12 @@ final class PeerLink implements AutoCloseable {
   private void lose(Exception reason) {
     connection.ifPresent(PeerConnector.Connection::close);
     connection = Optional.empty();
+    reportUnreachable(reason);
+    drop();
+    unreachable.accept(peer);
+  }
+
+  private void reportUnreachable(Exception reason) {
     if (!reportedUnreachable) {
       reportedUnreachable = true;
       log.info(
@@ -295,8 +334,6 @@ final class PeerLink implements AutoCloseable {
           connector.address(peer),
           reason.getMessage());
     }
-    drop();
-    unreachable.accept(peer);
   }
 
   private void drop() {

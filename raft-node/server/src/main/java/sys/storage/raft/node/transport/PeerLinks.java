@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import sys.storage.raft.core.configuration.MemberId;
@@ -65,6 +66,10 @@ final class PeerLinks implements AutoCloseable {
     if (!entries.isEmpty()) {
       link(linksOfEntries, peer, SILENCE_OF_ENTRIES).send(entries);
     }
+  }
+
+  void keep(UUID clusterId, MemberId peer) {
+    link(links, peer, PongListener.SILENCE_LIMIT).keep(clusterId);
   }
 
   private static boolean bringsEntries(Message message) {

@@ -104,6 +104,13 @@ public final class PeerTransport implements AutoCloseable {
     byPeer.forEach(links::send);
   }
 
+  /** Keeps a connection to the peer open for the next 15 seconds. Never blocks. */
+  public void keepLink(UUID clusterId, MemberId peer) {
+    if (!closed) {
+      links.keep(clusterId, peer);
+    }
+  }
+
   /** Whether there is a connection to the peer now. */
   public boolean reaches(MemberId peer) {
     return links.reaches(peer);

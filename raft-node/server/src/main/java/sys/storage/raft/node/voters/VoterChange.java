@@ -113,7 +113,7 @@ public final class VoterChange {
   public static void requireName(String name, NodeStatus status) throws Failure {
     if (!status.member().name().equals(name)) {
       throw new Failure(
-          "the member at the address of %s is named %s: check --peer-host"
+          "the member at the address of %1$s is named %2$s: if it is the right one and blank, start it with --name=%1$s (in Compose, hostname: %1$s). Otherwise use its name, or check --peer-host"
               .formatted(name, status.member().name()));
     }
   }

@@ -7,17 +7,25 @@ import static sys.storage.raft.node.testing.TestCluster.ok;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import sys.storage.harness.disk.MemoryDisk;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.node.TestNode;
+import sys.storage.raft.node.directory.QuotaAwareDisk;
+import sys.storage.raft.node.disk.DiskFile;
+import sys.storage.raft.node.disk.ForwardingDisk;
+import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.testing.BadRequest;
 import sys.storage.raft.node.testing.DiskNodes;
 import sys.storage.raft.node.testing.Http;
@@ -44,6 +52,26 @@ class FullVolumeTest {
   private TestNode bornOn(long usableBytes) throws IOException {
     disk.setUsableBytes(usableBytes);
     return nodes.born(disk);
+  }
+
+  /** A quota refuses writes, although the volume shows plenty of free space. */
+  private TestNode bornUnderQuota() throws IOException {
+    disk.setUsableBytes(VOLUME_BYTES);
+    var volume =
+        new ForwardingDisk(disk) {
+          @Override
+          public long usableBytes(Path directory) {
+            return 1L << 40;
+          }
+
+          @Override
+          protected DiskFile wrap(DiskFile file) {
+            return file;
+          }
+        };
+    // The segments have their usual size, because the member cannot fit them to a hidden limit.
+    var options = MemberOptions.of(1_000, Duration.ofHours(1), 0);
+    return nodes.born(nodes.start(new QuotaAwareDisk(volume, Path.of("/data")), "n0", options));
   }
 
   @Test
@@ -75,9 +103,10 @@ class FullVolumeTest {
     }
   }
 
-  @Test
-  void aFullVolumeRefusesDataUntilDeletionsMakeRoom() throws Exception {
-    TestNode node = bornOn(VOLUME_BYTES);
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFullVolumeRefusesDataUntilDeletionsMakeRoom(boolean quota) throws Exception {
+    TestNode node = quota ? bornUnderQuota() : bornOn(VOLUME_BYTES);
     int stored = fill(node);
     assertThat((long) stored * PAGE_BYTES).as("data").isGreaterThan(VOLUME_BYTES / 5);
     assertThat(Http.get(DiskNodes.key(node, "k0")).statusCode()).isEqualTo(200);
@@ -99,9 +128,10 @@ class FullVolumeTest {
     assertThat(nodes.stopped.getCount()).as("the node goes on").isOne();
   }
 
-  @Test
-  void aFullVolumeThatGrowsTakesDataAgainAndHoldsAllOfIt() throws Exception {
-    TestNode node = bornOn(VOLUME_BYTES);
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFullVolumeThatGrowsTakesDataAgainAndHoldsAllOfIt(boolean quota) throws Exception {
+    TestNode node = quota ? bornUnderQuota() : bornOn(VOLUME_BYTES);
     int stored = fill(node);
 
     disk.setUsableBytes(VOLUME_BYTES);

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CgroupTest {
 
@@ -64,5 +66,24 @@ class CgroupTest {
         .write("cpu,cpuacct/a/cpu.cfs_quota_us", -1)
         .write("cpu,cpuacct/a/cpu.cfs_period_us", 100_000);
     assertThat(files.limits()).isEqualTo(CgroupLimits.NONE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"v2/a/memory.high", "v2/memory.high", "v2/a/memory.max"})
+  void theLowestOfAllMemoryLimitsCounts(String lowest) throws IOException {
+    files
+        .v2("/a")
+        .write("../meminfo", "MemTotal:  1048576 kB")
+        .write("v2/a/memory.max", 600 << 20)
+        .write(lowest, 300 << 20);
+    assertThat(files.limits().memory()).hasValue(300);
+    assertThat(files.limits().memoryIsShared()).isFalse();
+  }
+
+  @Test
+  void theMachinesMemoryIsASharedLimit() throws IOException {
+    files.write("cgroup", "").write("../meminfo", "MemTotal:     733184 kB\nMemFree: 1 kB");
+    assertThat(files.limits().memory()).hasValue(716 - 128);
+    assertThat(files.limits().memoryIsShared()).isTrue();
   }
 }

@@ -9,6 +9,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.FileAppender;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -27,6 +29,7 @@ import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.AdminClient;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raft.node.host.HealthCheck;
 import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.process.HostTemplatePeerAddresses;
@@ -76,6 +79,14 @@ final class MemberServers extends Servers {
       }
     }
     return statuses;
+  }
+
+  void awaitReady(String host) {
+    site.journal.waitFor(
+        "the readiness of " + host,
+        () ->
+            HealthCheck.run(host, launcher.clientPort(), new PrintWriter(Writer.nullWriter()))
+                == 0);
   }
 
   NodeStatus leader() {

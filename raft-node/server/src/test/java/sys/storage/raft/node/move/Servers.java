@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** The three servers of one store, which keep their data when they are killed. */
@@ -22,7 +24,7 @@ abstract class Servers implements Closeable {
   /** Flags that a test adds before it starts the servers. */
   final List<String> extraFlags = new ArrayList<>();
 
-  private final Map<String, Process> processes = new HashMap<>();
+  private final Map<String, Process> processes = new ConcurrentHashMap<>();
   private final Map<String, Closeable> running = new HashMap<>();
 
   Servers(Site site, String name, int port) {
@@ -52,6 +54,14 @@ abstract class Servers implements Closeable {
     }
   }
 
+  /** Sends SIGTERM to a process, and waits for its end. */
+  final void terminate(String host) throws IOException {
+    Process process = Objects.requireNonNull(processes.remove(host));
+    process.destroy();
+    site.journal.waitFor("the end of " + host, () -> !process.isAlive());
+    kill(host);
+  }
+
   final void killAll() throws IOException {
     var all = Closer.create();
     for (String host : site.hosts) {
@@ -78,7 +88,15 @@ abstract class Servers implements Closeable {
         site.launch(log, Stream.concat(Stream.of(program.toString()), flags.stream()).toList());
     processes.put(host, process);
     var exited = new AssertionError("a server has exited: see " + site.log(log));
-    var report = process.onExit().thenRun(() -> site.journal.fail(exited));
+    var report =
+        process
+            .onExit()
+            .thenRun(
+                () -> {
+                  if (processes.containsValue(process)) {
+                    site.journal.fail(exited);
+                  }
+                });
     return () -> {
       report.cancel(false);
       process.destroyForcibly().onExit().join();

@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import sys.storage.harness.disk.MemoryDisk;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.directory.DataDirectory;
+import sys.storage.raft.node.disk.Disk;
 import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberOptions;
 
@@ -41,11 +41,11 @@ public final class DiskNodes implements AutoCloseable {
     return this;
   }
 
-  public TestNode start(MemoryDisk disk) throws IOException {
+  public TestNode start(Disk disk) throws IOException {
     return start(disk, TestNode.options().snapshotInterval());
   }
 
-  public TestNode start(MemoryDisk disk, Duration snapshotInterval) throws IOException {
+  public TestNode start(Disk disk, Duration snapshotInterval) throws IOException {
     MemberOptions usual = TestNode.options();
     var options =
         new MemberOptions(
@@ -62,11 +62,11 @@ public final class DiskNodes implements AutoCloseable {
   }
 
   /** Starts a second member, which the first does not know yet. */
-  public TestNode startLearner(MemoryDisk disk) throws IOException {
+  public TestNode startLearner(Disk disk) throws IOException {
     return start(disk, "n1", TestNode.options());
   }
 
-  private TestNode start(MemoryDisk disk, String name, MemberOptions options) throws IOException {
+  public TestNode start(Disk disk, String name, MemberOptions options) throws IOException {
     TestNode node =
         TestNode.start(
             DataDirectory.open(disk, Path.of("/data"), name), options, addresses, new Stop());
@@ -74,7 +74,7 @@ public final class DiskNodes implements AutoCloseable {
     return node;
   }
 
-  public TestNode born(MemoryDisk disk) throws IOException {
+  public TestNode born(Disk disk) throws IOException {
     return born(start(disk));
   }
 

@@ -14,6 +14,7 @@ import java.util.Map;
 import sys.storage.harness.fixtures.MemberLauncher;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.AdminClient;
+import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.node.TestNode;
 
@@ -65,10 +66,15 @@ public final class RealNode implements AutoCloseable {
   }
 
   public AdminClient admin() {
+    return admin(AdminSecrets.NONE);
+  }
+
+  public AdminClient admin(AdminSecrets secrets) {
     return new AdminClient(
         TestNode.HTTP,
         URI.create("http://%s:%d".formatted(address, ports.adminPort())),
-        Duration.ofMinutes(2));
+        Duration.ofMinutes(2),
+        secrets);
   }
 
   /** Its ports are open before it can end in order, which the last line of its start says. */
@@ -81,6 +87,10 @@ public final class RealNode implements AutoCloseable {
                     || (output().contains(" listens on ")
                         && admin().status(false) instanceof Answer.Ok<NodeStatus>));
     return this;
+  }
+
+  public long pid() {
+    return process.pid();
   }
 
   /** As the kubelet does. */

@@ -90,6 +90,27 @@ class PeerLinksTest {
   }
 
   @Test
+  void aKeptLinkConnectsWithoutAMessageAndAfterThePeersRestart() throws IOException {
+    awaitKeptLink();
+    ports.removeLast().close();
+    await().until(() -> !leader.reaches(FOLLOWER));
+
+    ports.add(follower.listen("127.0.0.1", 0));
+    addresses.put(FOLLOWER, URI.create("ws://127.0.0.1:" + ports.getLast().port()));
+    awaitKeptLink();
+    assertThat(received).isEmpty();
+  }
+
+  private void awaitKeptLink() {
+    await()
+        .until(
+            () -> {
+              leader.keepLink(CLUSTER, FOLLOWER);
+              return leader.reaches(FOLLOWER);
+            });
+  }
+
+  @Test
   void smallEntriesDoNotOvertakeLargeOnes() {
     leader.send(List.of(append(1, 8 << 20)));
     for (int index = 2; index <= 50; index++) {

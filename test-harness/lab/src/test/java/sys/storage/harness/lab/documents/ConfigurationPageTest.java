@@ -26,12 +26,12 @@ final class ConfigurationPageTest {
       """
       | variable | read by | meaning |
       |---|---|---|
-      | `RAFT_HEAP` | `bin/raft-node` | The member's heap, at least `64m`. Default: a part of the memory limit, or `256m` without one. |
-      | `RAFT_DIRECT_MEMORY` | `bin/raft-node` | The [memory for keys and values](../operate/production.md#sizing-memory-and-disk), at least `20m`. Default: a part of the memory limit, or `1g` without one. |
+      | `RAFT_HEAP` | `bin/raft-node`, its image | The member's heap, at least `64m`. Default: a part of the memory limit, or `256m` without one. |
+      | `RAFT_DIRECT_MEMORY` | `bin/raft-node`, its image | The [memory for keys and values](../operate/production.md#sizing-memory-and-disk), at least `20m`. Default: a part of the memory limit, or `1g` without one. |
       | `RAFT_OPERATOR_HEAP` | `bin/raft-operator` | The operator's heap. Default `96m`. |
       | `RAFT_OPERATOR_LOG_LEVEL` | the operator | Default `INFO`. |
       | `RAFT_OPERATOR_LOG_FORMAT` | the operator | `text` or `json`. Default `text`. |
-      | `JAVA_OPTS` | `bin/raft-node`, `bin/raft-operator` | Further options for the JVM. |
+      | `JAVA_OPTS` | `bin/raft-node`, its image, `bin/raft-operator` | Further options for the JVM. |
       | `RAFT_CLASSPATH` | `bin/raft-node`, `bin/raft-operator` | Replaces the class path. |
       | `RAFT_JAVA_HOME` | all scripts | The Java 25 to use. It takes precedence over `JAVA_HOME` and over the runtime of the archive. |
       | `RAFT_JDK_DOWNLOAD` | the build | `no` forbids the [download of a JDK](../start/install.md#the-jdk). |
