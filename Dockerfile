@@ -12,7 +12,8 @@ ENV JAVA_HOME=/opt/jdk
 WORKDIR /src
 COPY . .
 RUN scripts/build && scripts/images
-RUN scripts/unpack-image target/images/raft-node.tar /raft-node && mv /raft-node/root/app /raft-node/app \
+RUN scripts/unpack-image target/images/raft-node.tar /raft-node && mkdir -p /member/usr/bin \
+ && mv /raft-node/root/app /raft-node/root/data /member && mv /raft-node/root/usr/bin/raft-node /member/usr/bin \
  && scripts/unpack-image target/images/raft-operator.tar /raft-operator && mv /raft-operator/root/app /raft-operator/app
 
 # A Dockerfile cannot read the settings below from Jib's configuration. DockerfileTest compares them.
@@ -30,5 +31,7 @@ ENTRYPOINT ["/opt/java/bin/java", "-cp", "@/app/jib-classpath-file", "sys.storag
 
 # COPY keeps the modification times of the jars, on which the start cache depends.
 FROM runtime AS raft-node
-COPY --from=build /raft-node/app/ /app/
-ENTRYPOINT ["/opt/java/bin/java", "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0", "-XX:AOTCache=/app/raft-node.aot", "-cp", "@/app/jib-classpath-file", "sys.storage.raft.node.Main"]
+COPY --from=build /member/ /
+VOLUME /data
+HEALTHCHECK --start-period=2m CMD ["raft-node", "health"]
+ENTRYPOINT ["/opt/java/bin/java", "-Draft.image=true", "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0", "-XX:AOTCache=/app/raft-node.aot", "-cp", "@/app/jib-classpath-file", "sys.storage.raft.node.Main"]

@@ -309,7 +309,15 @@ test-move: build go-sessions ## move from a running etcd and back, under load, k
 	  -Detcd.bin='$(call absolute,$(ETCD_BIN))' $(if $(ETCDUTL),-Detcdutl.bin='$(call absolute,$(ETCDUTL))') \
 	  -Dmove.first=$(or $(SEED),$(FIRST),1) -Dmove.seeds=$(if $(SEED),1,$(SEEDS))
 
-FROM ?= 36938c16
+.PHONY: test-docker test-restarts
+test-docker: docker-build ## run the commands of the page on Docker and Compose on a real Docker engine
+	@scripts/exclusive scripts/test-docker
+
+test-restarts: ROUNDS = 10
+test-restarts: build go-sessions ## restart members with TLS and users in turn, under etcd's Go client: ROUNDS=n
+	@$(TESTS) --report '^restarts: ' -pl raft-node/server -am -Dgroups=etcd -Dexcluded.groups=real -Dtest=PlannedRestartsTest -Drestart.rounds='$(ROUNDS)'
+
+FROM ?= becfe0e4
 .PHONY: test-upgrade
 # The earlier release is built outside this clone, because 28b8301 cannot be built in a path that
 # contains a space.

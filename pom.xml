@@ -242,6 +242,7 @@
                The Dockerfile repeats the user, the environment and the entry points. -->
           <groupId>com.google.cloud.tools</groupId><artifactId>jib-maven-plugin</artifactId><version>3.5.2</version>
           <configuration>
+            <from><image>${image.base}</image></from>
             <containerizingMode>packaged</containerizingMode>
             <outputPaths><tar>${project.build.directory}/image.tar</tar></outputPaths>
             <extraDirectories>

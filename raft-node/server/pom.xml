@@ -85,10 +85,23 @@
       <plugin>
         <groupId>com.google.cloud.tools</groupId><artifactId>jib-maven-plugin</artifactId>
         <configuration>
+          <from><image>${image.memberBase}</image></from>
+          <extraDirectories>
+            <paths combine.children="append">
+              <path><from>${project.basedir}/src/main/image-root</from><into>/</into></path>
+              <path><from>${images.directory}/volume</from><into>/</into></path>
+            </paths>
+            <permissions combine.children="append">
+              <permission><file>/usr/bin/raft-node</file><mode>755</mode></permission>
+              <!-- Docker copies this mode to a new volume, so any user ID works. The member's files are private. -->
+              <permission><file>/data</file><mode>777</mode></permission>
+            </permissions>
+          </extraDirectories>
           <to><image>${image.registry}/raft-node:${image.tag}</image></to>
           <container>
             <mainClass>sys.storage.raft.node.Main</mainClass>
-            <entrypoint>/opt/java/bin/java,-XX:+UnlockDiagnosticVMOptions,-XX:ArchiveRelocationMode=0,-XX:AOTCache=/app/raft-node.aot,-cp,@/app/jib-classpath-file,sys.storage.raft.node.Main</entrypoint>
+            <volumes><volume>/data</volume></volumes>
+            <entrypoint>/opt/java/bin/java,-Draft.image=true,-XX:+UnlockDiagnosticVMOptions,-XX:ArchiveRelocationMode=0,-XX:AOTCache=/app/raft-node.aot,-cp,@/app/jib-classpath-file,sys.storage.raft.node.Main</entrypoint>
           </container>
         </configuration>
       </plugin>

@@ -63,4 +63,13 @@ class DockerfileTest {
         .orElseThrow(() -> new AssertionError(file + " has nothing like " + regex))
         .group(1);
   }
+
+  @Test
+  void theCommandOnThePathRunsTheEntryPoint() throws IOException {
+    assertThat(
+            Files.readAllLines(
+                ROOT.resolve("raft-node/server/src/main/image-root/usr/bin/raft-node")))
+        .endsWith(
+            find("raft-node/server/pom.xml", "<entrypoint>(.*?)</entrypoint>").replace(',', ' '));
+  }
 }
