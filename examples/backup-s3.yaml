@@ -9,6 +9,8 @@ spec:
   image: local/raft-node:latest
   storageSize: 10Gi
   resources:
+    requests:
+      cpu: 100m
     limits:
       memory: 1Gi
   backup:

@@ -7,6 +7,9 @@ spec:
   replicas: 3
   image: local/raft-node:latest
   storageSize: 1Gi
+  resources:
+    requests:
+      cpu: 100m
   snapshotInterval: 30s
   electionTimeoutMs: 300
   safetyMode: unsafe-early-vote

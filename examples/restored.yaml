@@ -8,6 +8,8 @@ spec:
   image: local/raft-node:latest
   storageSize: 1Gi
   resources:
+    requests:
+      cpu: 100m
     limits:
       memory: 512Mi
   restoreFrom:

@@ -27,6 +27,8 @@
     <dependency><groupId>sys.storage</groupId><artifactId>local-kubernetes</artifactId><scope>test</scope></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>seeds</artifactId><scope>test</scope></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>fixtures</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.cel</groupId><artifactId>cel</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.luaj</groupId><artifactId>luaj-jse</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

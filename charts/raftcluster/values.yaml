@@ -15,7 +15,8 @@ image:
 labels: {}
 annotations: {}
 
-# Any field that `kubectl explain raftcluster.spec` lists. Set a field to null to remove its default.
+# Any field that `kubectl explain raftcluster.spec` lists. To remove a default, set its field
+# to false, as in "backup: false". null works too, but Argo CD and Flux may drop it.
 spec:
   replicas: 3
   storageSize: 10Gi

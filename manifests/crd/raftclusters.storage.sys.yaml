@@ -1194,6 +1194,9 @@ spec:
               failureTolerance:
                 description: Number of healthy members that can fail without stopping writes
                 type: integer
+              image:
+                description: Newest image with which a member has been ready. Backups and the archive use it
+                type: string
               jointState:
                 description: "State of the joint consensus change, during which decisions need a majority of both the old and the new voters"
                 enum:

@@ -16,8 +16,6 @@ data:
     -- A hibernated cluster serves no clients, so it is never Ready.
     elseif obj.spec.replicas == 0 or conditions.Ready.status == "True" then
       return {status = "Healthy", message = conditions.Ready.message}
-    elseif status.phase == "QuorumLost" then
-      return {status = "Degraded", message = conditions.Ready.message}
     end
     return {status = "Progressing", message = conditions.Ready.message}
   resource.customizations.health.storage.sys_RaftBackup: |

@@ -4,7 +4,7 @@
 
 {{/* The name of the chart's own backup claim, or nothing if the cluster needs none. */}}
 {{- define "raftcluster.backupClaim" -}}
-{{- if and .Values.spec.backup (not (.Values.spec.backup).destination) -}}
+{{- if and .Values.spec.backup (not (.Values.spec.backup | default dict).destination) -}}
 {{ include "raftcluster.name" . }}-backups
 {{- end }}
 {{- end }}
@@ -43,6 +43,13 @@ affinity:
 {{- define "raftcluster.spec" -}}
 {{- $spec := deepCopy .Values.spec }}
 {{- $scheme := include "raftcluster.scheme" . }}
+
+{{- /* Argo CD and Flux drop a null from their values, so false removes a default too. */}}
+{{- range $parent := list $spec ($spec.backup | default dict) ($spec.resources | default dict) }}
+  {{- range list "backup" "env" "healing" "limits" "podAnnotations" "requests" "resources" "retention" "schedule" "tls" }}
+    {{- if eq (toString (get $parent .)) "false" }}{{ $_ := unset $parent . }}{{ end }}
+  {{- end }}
+{{- end }}
 
 {{- if not $spec.image }}
   {{- $_ := set $spec "image" (printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion)) }}

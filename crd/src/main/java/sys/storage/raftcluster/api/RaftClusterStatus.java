@@ -50,6 +50,10 @@ public record RaftClusterStatus(
                 + " this value without spec.replaceVolumes")
         @Size(max = 32)
         String storageSize,
+    @JsonPropertyDescription(
+            "Newest image with which a member has been ready. Backups and the archive use it")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        String image,
     @JsonPropertyDescription("Current members, and the pods of joining or removed members")
         List<MemberStatus> members,
     @JsonPropertyDescription("Safety violations that the members detected in an unsafe mode")
@@ -98,6 +102,7 @@ public record RaftClusterStatus(
           0,
           0,
           "",
+          "",
           List.of(),
           List.of(),
           StandbyState.NONE,
@@ -114,6 +119,7 @@ public record RaftClusterStatus(
     lastReconfigAt = lastReconfigAt == null ? "" : lastReconfigAt;
     lastReconfigEndedAt = lastReconfigEndedAt == null ? "" : lastReconfigEndedAt;
     storageSize = storageSize == null ? "" : storageSize;
+    image = image == null ? "" : image;
     members = members == null ? List.of() : List.copyOf(members);
     violations = violations == null ? List.of() : List.copyOf(violations);
     standby = standby == null ? StandbyState.NONE : standby;
@@ -153,6 +159,7 @@ public record RaftClusterStatus(
         dataMiB,
         failureTolerance,
         storageSize,
+        image,
         members,
         violations,
         standby,

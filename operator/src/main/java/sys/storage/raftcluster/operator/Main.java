@@ -11,11 +11,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -45,6 +48,10 @@ import sys.storage.raftcluster.operator.clients.KubeClients;
 public final class Main implements Callable<Integer> {
 
   private static final Logger LOG = LoggerFactory.getLogger(Main.class);
+
+  /** The end of a sentence about the API server; empty until its address is known. */
+  private String apiServer = "";
+
   private static final int MAX_PORT = 65_535;
   private static final String LOG_FORMAT = "RAFT_OPERATOR_LOG_FORMAT";
 
@@ -145,14 +152,29 @@ public final class Main implements Callable<Integer> {
     } catch (IOException e) {
       return fail("cannot serve /health at %s:%d".formatted(healthAddress, healthPort), e);
     } catch (KubernetesClientException | OperatorException e) {
-      return fail("cannot use the Kubernetes API", e);
+      return fail("cannot use the Kubernetes API" + apiServer, e);
     } finally {
       stopped.countDown();
     }
   }
 
+  /** Returns each different message in the chain of causes, because the outer ones say little. */
+  static String reasons(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .limit(10)
+        .map(it -> Objects.requireNonNullElse(it.getMessage(), it.getClass().getSimpleName()))
+        .distinct()
+        .collect(Collectors.joining(": "));
+  }
+
+  private KubernetesClient connect() throws IOException {
+    KubernetesClient client = open();
+    apiServer = " at " + client.getMasterUrl();
+    return client;
+  }
+
   private int run(CountDownLatch stop) throws IOException, InterruptedException {
-    try (KubernetesClient client = open();
+    try (KubernetesClient client = connect();
         var nodes = new HttpAdminClients();
         var operator = new RaftOperator(client, nodes, options(client));
         var health =
@@ -278,7 +300,7 @@ public final class Main implements Callable<Integer> {
   }
 
   private static int fail(String what, Exception e) {
-    LOG.error("{}: {}", what, e.getMessage());
+    LOG.error("{}: {}", what, reasons(e));
     LOG.debug("", e);
     return CommandLine.ExitCode.SOFTWARE;
   }

@@ -24,4 +24,10 @@ class MainTest {
       assertThat(server.requests()).isEqualTo(7);
     }
   }
+
+  @Test
+  void aFailureWithoutAMessageNamesItsCause() {
+    assertThat(Main.reasons(new IOException(null, new IOException("timed out"))))
+        .isEqualTo("IOException: timed out");
+  }
 }

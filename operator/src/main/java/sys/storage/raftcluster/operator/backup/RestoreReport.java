@@ -3,11 +3,15 @@ package sys.storage.raftcluster.operator.backup;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import sys.storage.raftcluster.api.RaftCluster;
@@ -15,6 +19,7 @@ import sys.storage.raftcluster.api.RestoreSpec;
 import sys.storage.raftcluster.operator.reason.BackupReason;
 import sys.storage.raftcluster.operator.report.ClusterEvent;
 import sys.storage.raftcluster.operator.workload.BackupPods;
+import sys.storage.raftcluster.operator.workload.Labels;
 import sys.storage.raftcluster.operator.workload.Ownership;
 
 /**
@@ -36,21 +41,22 @@ record RestoreReport(
    * @return when to reconcile again; empty if there is nothing to wait for
    */
   Optional<Instant> work(RaftCluster cluster) {
-    if (!cluster.getSpec().restoreFrom().asked() || !ScheduledBackups.isCreated(cluster)) {
-      return Optional.empty(); // The birth triggers a pass.
-    }
-    Optional<Pod> pod = pods.own(cluster, BackupPods.nameFor(cluster));
-    if (pod.isEmpty()) {
+    Optional<Condition> reported = ClusterCondition.RESTORED.in(cluster);
+    if (!cluster.getSpec().restoreFrom().asked()) {
+      if (reported.filter(it -> it.getStatus().equals("False")).isPresent()) {
+        writes.withdraw(cluster, ClusterCondition.RESTORED); // The user has accepted the data.
+      }
       return Optional.empty();
     }
-    if (Ownership.isOf(cluster, pod.get()) && ClusterCondition.RESTORED.in(cluster).isEmpty()) {
+    if (!ScheduledBackups.isCreated(cluster)) {
+      return Optional.empty(); // The birth triggers a pass.
+    }
+    if (reported.isEmpty()) {
+      Optional<Pod> pod =
+          pods.own(cluster, BackupPods.nameFor(cluster)).filter(it -> Ownership.isOf(cluster, it));
       Optional<Finding> finding =
-          switch (pods.judge(pod.get(), PodLimits.BACKUP)) {
-            case PodOutcome.Done(String words, Instant _) -> Optional.of(finding(cluster, words));
-            case PodOutcome.GivenUp it -> Optional.of(unknown(it.why()));
-            // The member may be ready before the kubelet reports the end of the container.
-            case PodOutcome.Working _, PodOutcome.Blocked _ -> Optional.empty();
-          };
+          pod.isPresent() ? ofPod(cluster, pod.get()) : Optional.of(withoutPod(cluster));
+
       if (finding.isEmpty()) {
         return Optional.of(clock.instant().plus(LOOK_AGAIN));
       }
@@ -59,6 +65,39 @@ record RestoreReport(
     }
     pods.remove(cluster, BackupPods.nameFor(cluster));
     return Optional.empty();
+  }
+
+  private Optional<Finding> ofPod(RaftCluster cluster, Pod pod) {
+    return switch (pods.judge(pod, PodLimits.BACKUP)) {
+      case PodOutcome.Done(String words, Instant _) -> Optional.of(finding(cluster, words));
+      case PodOutcome.GivenUp it -> Optional.of(unknown(it.why()));
+      // The member may be ready before the kubelet reports the end of the container.
+      case PodOutcome.Working _, PodOutcome.Blocked _ -> Optional.empty();
+    };
+  }
+
+  private Finding withoutPod(RaftCluster cluster) {
+    ObjectMeta own = cluster.getMetadata();
+    List<String> former =
+        writes
+            .client()
+            .persistentVolumeClaims()
+            .inNamespace(own.getNamespace())
+            .withLabel(Labels.CLUSTER, own.getName())
+            .list()
+            .getItems()
+            .stream()
+            .map(PersistentVolumeClaim::getMetadata)
+            .filter(claim -> claim.getCreationTimestamp().compareTo(own.getCreationTimestamp()) < 0)
+            .map(ObjectMeta::getName)
+            .sorted()
+            .toList();
+    return former.isEmpty()
+        ? unknown("there is no restore pod")
+        : Finding.no(
+            BackupReason.RESTORE_IGNORED,
+            "nothing was restored, because the cluster found data on the claims %s. To restore, delete the RaftCluster and those claims, and then create it again"
+                .formatted(String.join(", ", former)));
   }
 
   private static Finding finding(RaftCluster cluster, String words) {

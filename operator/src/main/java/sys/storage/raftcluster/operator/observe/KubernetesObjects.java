@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -131,7 +133,8 @@ public record KubernetesObjects(
                 pieces.values(),
                 claims,
                 MemoryGuard.reduction(cluster, set),
-                ServingLabel.outdated(cluster, all)),
+                ServingLabel.outdated(cluster, all),
+                readyImages(set, pods, now)),
             memory,
             now),
         pods(cluster, names::ordinal, set, pods, podEvents, now),
@@ -477,5 +480,24 @@ public record KubernetesObjects(
             .filter(metadata -> metadata.getName().equals(pod))
             .filter(metadata -> metadata.getDeletionTimestamp() == null)
             .anyMatch(metadata -> metadata.getCreationTimestamp().compareTo(deleted) <= 0);
+  }
+
+  /** A webhook may have rewritten a pod's image, so the template counts where the pod has it. */
+  private static Set<String> readyImages(Optional<StatefulSet> set, List<Pod> pods, Instant now) {
+    var images = new HashSet<String>();
+    for (Pod pod : pods) {
+      String revision = pod.getMetadata().getLabels().get(REVISION);
+      if (revision != null && Readiness.of(pod, now).isReady()) {
+        set
+            .filter(it -> isObserved(it) && revision.equals(it.getStatus().getUpdateRevision()))
+            .map(it -> it.getSpec().getTemplate().getSpec())
+            .orElse(pod.getSpec())
+            .getContainers()
+            .stream()
+            .filter(it -> it.getName().equals(Names.CONTAINER))
+            .forEach(it -> images.add(it.getImage()));
+      }
+    }
+    return images;
   }
 }

@@ -18,26 +18,30 @@ import sys.storage.raftcluster.operator.workload.MemoryReduction;
  * @param capacities the real size of each claim's volume in bytes, by the claim's name
  * @param memory the spec's update, if it may leave the members less memory
  * @param misrouted the pods whose serving label is missing or wrong
+ * @param readyImages the images of the voters that are ready
  */
 public record ObservedRollout(
     boolean templatePending,
     Map<String, Long> capacities,
     Optional<MemoryReduction> memory,
-    Set<String> misrouted) {
+    Set<String> misrouted,
+    Set<String> readyImages) {
   /** Kubernetes has nothing left to do. */
   public static final ObservedRollout COMPLETE =
-      new ObservedRollout(false, Map.of(), Optional.empty(), Set.of());
+      new ObservedRollout(false, Map.of(), Optional.empty(), Set.of(), Set.of());
 
   public ObservedRollout {
     capacities = Map.copyOf(capacities);
     misrouted = Set.copyOf(misrouted);
+    readyImages = Set.copyOf(readyImages);
   }
 
   static ObservedRollout of(
       Collection<HasMetadata> objects,
       Collection<PersistentVolumeClaim> claims,
       Optional<MemoryReduction> memory,
-      Set<String> misrouted) {
+      Set<String> misrouted,
+      Set<String> readyImages) {
     var capacities = new HashMap<String, Long>();
     for (PersistentVolumeClaim claim : claims) {
       Optional.ofNullable(claim.getStatus())
@@ -50,6 +54,7 @@ public record ObservedRollout(
             .anyMatch(it -> it instanceof StatefulSet set && !KubernetesObjects.isObserved(set)),
         capacities,
         memory,
-        misrouted);
+        misrouted,
+        readyImages);
   }
 }

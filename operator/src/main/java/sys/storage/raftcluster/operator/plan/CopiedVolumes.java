@@ -106,8 +106,7 @@ public final class CopiedVolumes {
   static Optional<Action> renewPods(Observation seen) {
     return seen.pods().values().stream()
         .filter(pod -> pod.outdated() && !pod.terminating())
-        .filter(
-            pod -> seen.node(pod.ordinal()).filter(CopiedVolumes::isCopy).isPresent() || isOf(pod))
+        .filter(pod -> wasRestored(seen, pod))
         .findFirst()
         .map(
             pod -> MemberPodLifecycle.restart(seen, pod, "it was restored from another namespace"));
@@ -133,5 +132,9 @@ public final class CopiedVolumes {
             Comparator.comparingLong(NodeStatus::lastTerm)
                 .thenComparingLong(NodeStatus::lastIndex)
                 .thenComparing(node -> node.member().name(), Comparator.reverseOrder()));
+  }
+
+  static boolean wasRestored(Observation seen, ObservedPod pod) {
+    return seen.node(pod.ordinal()).filter(CopiedVolumes::isCopy).isPresent() || isOf(pod);
   }
 }

@@ -1,12 +1,14 @@
 package sys.storage.raftcluster.operator.plan;
 
 import java.time.Instant;
+import java.util.Optional;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raftcluster.operator.observe.LookupResult;
 import sys.storage.raftcluster.operator.observe.Observation;
 
 /**
- * Chooses the next action. The rules are in groups, and the first rule that applies wins:
+ * Chooses the next action. The rules are in groups, and the first group that has an action or a
+ * reason to wait wins:
  *
  * <ol>
  *   <li>The cluster is paused: wait, but first remove any owner reference that would let Kubernetes
@@ -14,8 +16,17 @@ import sys.storage.raftcluster.operator.observe.Observation;
  *   <li>{@link ObjectRules} keep the Kubernetes objects as the spec describes them.
  *   <li>{@link PodRules} give each member a pod that can start.
  *   <li>{@link QuorumRules} get the cluster a leader and a single set of voters, or hibernate it.
- *   <li>{@link ChangeRules} replace, add, remove and restart the members of such a cluster.
- *   <li>An update is refused, and nothing else can be done: say so ({@link MemoryFit}).
+ *   <li>{@link ChangeRules} replace, add, remove and restart the members of such a cluster. In this
+ *       group, a rule that waits lets a later one act.
+ * </ol>
+ *
+ * <p>Four steps can then replace that choice, in this order:
+ *
+ * <ol>
+ *   <li>{@link MajorityGuard} turns it into a wait if it would cost the majority.
+ *   <li>{@link PodRules#labelWhileIdle} uses a wait for the members to label a pod.
+ *   <li>{@link MemoryFit#reported} reports a refused update if nothing else can be done.
+ *   <li>{@link MemberReplacement#forgetIfSettled} clears a completed request.
  * </ol>
  *
  * <p>If the operator is killed at any point, its next instance resumes from what it observes.
@@ -45,8 +56,11 @@ public final class Planner {
   }
 
   private static Action firstRule(DesiredState desired, Observation seen, Instant now) {
-    return ObjectRules.next(desired, seen, now)
-        .orElseGet(() -> PodRules.labelWhileIdle(seen, members(desired, seen, now)));
+    Optional<Action> ofObjects = ObjectRules.next(desired, seen, now);
+    Action guarded =
+        MajorityGuard.check(
+            desired, seen, now, ofObjects.orElseGet(() -> members(desired, seen, now)));
+    return ofObjects.isPresent() ? guarded : PodRules.labelWhileIdle(seen, guarded);
   }
 
   private static Action members(DesiredState desired, Observation seen, Instant now) {

@@ -87,7 +87,7 @@ final class PodRules {
       DesiredState desired, Observation seen, Instant now) {
     return seen.pods().values().stream()
         .filter(pod -> pod.outdated() && !pod.terminating())
-        .filter(pod -> isBroken(seen, pod) && !quorumNeeds(desired, seen, now, pod))
+        .filter(pod -> isBroken(seen, pod) && !MajorityGuard.needs(desired, seen, now, pod))
         .filter(pod -> !MemberPodLifecycle.endsItsDisk(seen, pod))
         .findFirst()
         .map(
@@ -97,14 +97,6 @@ final class PodRules {
                     pod,
                     "it has not become ready, and the pod template has changed since it was"
                         + " created"));
-  }
-
-  private static boolean quorumNeeds(
-      DesiredState desired, Observation seen, Instant now, ObservedPod pod) {
-    return seen.leader()
-        .asOptional()
-        .filter(leader -> new Situation(desired, seen, leader, now).quorumNeeds(pod))
-        .isPresent();
   }
 
   private static boolean isBroken(Observation seen, ObservedPod pod) {

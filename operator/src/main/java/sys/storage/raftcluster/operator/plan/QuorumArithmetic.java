@@ -42,10 +42,9 @@ public final class QuorumArithmetic {
    * Whether a voter's pod may be restarted.
    *
    * <p>An unhealthy voter passes this check, because a restart may fix it. The quorum may still
-   * depend on such a voter, so the caller must also ask {@link Situation#quorumNeeds}. A healthy
-   * voter may be restarted only if all other voters are healthy, which shows that the previously
-   * restarted pod has rejoined. The other voters must also form a majority of each active
-   * configuration.
+   * depend on such a voter, which {@link MajorityGuard} checks. A healthy voter may be restarted
+   * only if all other voters are healthy, which shows that the previously restarted pod has
+   * rejoined. The other voters must also form a majority of each active configuration.
    *
    * <p>With one or two voters, any restart pauses writes. Such a cluster could otherwise never be
    * updated, so its voters may still be restarted, one at a time.
@@ -61,18 +60,6 @@ public final class QuorumArithmetic {
         .allMatch(
             voters ->
                 healthy.containsAll(voters) && (voters.size() <= FEW || holds(voters, others)));
-  }
-
-  /**
-   * Whether the running voters have a majority only with this member. One or two voters are exempt,
-   * because they could otherwise never be restarted.
-   */
-  static boolean isNeeded(Configuration configuration, Set<MemberId> running, MemberId member) {
-    var others = new HashSet<>(running);
-    others.remove(member);
-    return active(configuration)
-        .anyMatch(
-            voters -> voters.size() > FEW && holds(voters, running) && !holds(voters, others));
   }
 
   /**
@@ -133,7 +120,7 @@ public final class QuorumArithmetic {
     return Math.max(0, (voters - 1) / 2);
   }
 
-  private static Stream<SortedSet<MemberId>> active(Configuration configuration) {
+  static Stream<SortedSet<MemberId>> active(Configuration configuration) {
     return Stream.of(configuration.voters(), configuration.outgoing())
         .filter(voters -> !voters.isEmpty());
   }

@@ -28,7 +28,7 @@ final class RollingUpdate {
         .filter(pod -> !UpdateOrder.leavesAfterUpdate(situation, pod))
         .min(
             Comparator.<ObservedPod>comparingInt(pod -> rank(situation, pod))
-                .thenComparing(situation::quorumNeeds))
+                .thenComparing(pod -> isNeeded(situation, pod)))
         .map(
             pod -> {
               Optional<MemberId> member = member(configuration, pod);
@@ -37,7 +37,7 @@ final class RollingUpdate {
                   member
                       .map(id -> QuorumArithmetic.mayRestart(configuration, caughtUp, id))
                       .orElse(true);
-              if (!allowed || situation.quorumNeeds(pod) || anotherIsOnItsWay(situation, pod)) {
+              if (!allowed || isNeeded(situation, pod) || anotherIsOnItsWay(situation, pod)) {
                 List<String> missing = notServing(situation, pod);
                 return Action.Hold.asBefore(
                     HoldReason.RESTART_DEFERRED,
@@ -54,6 +54,10 @@ final class RollingUpdate {
                           MemberPodLifecycle.restart(
                               situation.seen(), pod, "the StatefulSet has a newer template"));
             });
+  }
+
+  private static boolean isNeeded(Situation situation, ObservedPod pod) {
+    return MajorityGuard.needs(situation.desired(), situation.seen(), situation.now(), pod);
   }
 
   private static Optional<Action> handOver(Situation situation, Optional<MemberId> member) {

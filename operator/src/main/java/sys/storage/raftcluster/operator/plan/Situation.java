@@ -112,24 +112,6 @@ public final class Situation {
     return voters(peer -> peer.active() && peer.caughtUp());
   }
 
-  /**
-   * Whether a restart of the pod would end the quorum. A voter counts towards the quorum as long as
-   * the leader hears from it, even if it lags, is not ready or does not answer the operator.
-   */
-  boolean quorumNeeds(ObservedPod pod) {
-    // The leader still counts a voter for a moment after its pod has been deleted.
-    Set<MemberId> remaining =
-        live().stream()
-            .filter(voter -> seen.podOf(voter).filter(it -> !it.terminating()).isPresent())
-            .collect(Collectors.toSet());
-    return live().stream()
-        .filter(voter -> voter.name().equals(pod.name()))
-        .anyMatch(
-            voter ->
-                QuorumArithmetic.isNeeded(configuration, live(), voter)
-                    || QuorumArithmetic.isNeeded(configuration, remaining, voter));
-  }
-
   /** Whether the voter has caught up, answers, and is about to lose neither pod nor disk. */
   boolean isHealthy(MemberId voter) {
     return caughtUp().contains(voter)

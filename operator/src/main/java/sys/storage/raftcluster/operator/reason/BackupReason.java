@@ -133,11 +133,18 @@ public enum BackupReason implements Reason {
           + " gives the backup, the revision and the time.",
       ReportedIn.RESTORED,
       ReportedIn.EVENTS),
+  RESTORE_IGNORED(
+      "RestoreIgnored",
+      "The cluster has kept the data of the claims that the message names. [Restore again](../operate/gitops.md#restore-a-backup) without them, or remove `spec.restoreFrom`.",
+      ReportedIn.RESTORED,
+      ReportedIn.DEGRADED,
+      ReportedIn.EVENTS),
   RESTORE_UNCONFIRMED(
       "RestoreUnconfirmed",
       "The cluster runs, but its state may not be the one that you asked for, for example"
           + " because the archive ends before `restoreFrom.time`. The message gives what was"
-          + " reached. Check the data before you send clients to the cluster.",
+          + " reached. Check the data before you send clients to the cluster, and then remove `spec.restoreFrom`.",
+      ReportedIn.DEGRADED,
       ReportedIn.RESTORED,
       ReportedIn.EVENTS),
   WHOLE(

@@ -171,6 +171,15 @@ public enum HealthReason implements Reason {
       "The cluster accepts no new data, because the volume or the memory for data is full."
           + " Delete keys, or [add room](../operate/production.md).",
       ReportedIn.DEGRADED),
+  FIELD_IGNORED(
+      "FieldIgnored",
+      "A field has no effect: the members' release does not know it, the operator lacks the rights for it, or another writer keeps reverting it. The message says which.",
+      ReportedIn.UP_TO_DATE),
+  TOOL_CAN_DELETE_DATA(
+      "ToolCanDeleteData",
+      "[A deployment tool](../operate/gitops.md#keep-the-data) manages a cluster that lacks `retainStorage`.",
+      ReportedIn.STORAGE_RETAINED,
+      ReportedIn.EVENTS),
   LIMITS_TOO_LOW(
       "LimitsTooLow",
       "A member's settings do not fit the real limits of its container, for example because an"

@@ -6,7 +6,8 @@ public enum ReportedIn {
       "Degraded",
       "This condition says what is wrong, and is `True` unless the entry says otherwise. It"
           + " shows only the most serious problem, so another reason may follow when you have"
-          + " solved one. Refused volume growth and the problems of a standby come last, and do"
+          + " solved one. A missing leader comes first, with any other problem in its message."
+          + " Refused volume growth and the problems of a standby come last, and do"
           + " not make a running cluster unready."),
   READY(
       "Ready",
@@ -26,14 +27,17 @@ public enum ReportedIn {
           + " reason, which is one of those below or that of another condition.\n\n"
           + "While it is `False`, either `Reconciling` or `Stalled` is `True`, for Helm and Flux."
           + " `Stalled` means that you must act. An obstacle may pass, so `Stalled` is `Unknown`"
-          + " at first: for 30 s after a crash, a failed pull or a refusal, for two minutes if a"
+          + " at first: for about 20 s without a leader, for 30 s after a crash, a failed pull or a refusal, for two minutes if a"
           + " Secret or quota is missing, and for ten minutes if a pod waits for a Kubernetes"
-          + " node or a volume. A change of the spec starts that time again."),
+          + " node or a volume. A change of the spec starts that time again, except in an"
+          + " outage whose pods have no problem."),
   FAULT_TOLERANT(
       "FaultTolerant",
       "This condition says whether the active voters keep a quorum after the loss of any"
           + " one Kubernetes node or zone. It is `Unknown` without a leader, and does not affect"
           + " `Ready`."),
+  STORAGE_RETAINED(
+      "StorageRetained", "This condition exists only as a warning, and is then `False`."),
   VOLUMES_GROWN(
       "VolumesGrown", "This condition exists only while growth is refused, and is then `False`."),
   ENCRYPTED(

@@ -48,6 +48,7 @@ public final class ClusterEvents {
     actionEvent(it).ifPresent(notices::add);
     degradedEvent(it.before(), after).ifPresent(notices::add);
     FaultTolerance.warning(it.before(), after).ifPresent(notices::add);
+    DeletionRisk.warning(it.before(), after).ifPresent(notices::add);
     TlsCondition.event(it.before(), after).ifPresent(notices::add);
     unsafe(it.before(), after).ifPresent(notices::add);
     violations(it.before(), after).forEach(notices::add);

@@ -1,19 +1,12 @@
 package sys.storage.raftcluster.operator.report;
 
-import static java.util.stream.Collectors.joining;
-
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import sys.storage.raft.client.Member;
-import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raftcluster.api.Phase;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.SafetyMode;
@@ -53,12 +46,10 @@ final class Conditions {
             Stream.of(
                 condition(it, READY, ready(it, phase)),
                 condition(it, StatusReader.PROGRESSING, progressing(it)),
-                condition(it, DEGRADED, degraded(it, phase)),
+                condition(it, DEGRADED, degraded(it)),
                 condition(it, SAFETY_MODE, safetyMode(it.desired().safetyMode())),
                 FaultTolerance.condition(it)),
-            new WaitConditions(
-                    it.before().conditions(), it.cluster().getMetadata().getGeneration(), it.now())
-                .of(SpecProgress.of(it)),
+            it.waitConditions().of(SpecProgress.of(it)),
             TlsCondition.of(it).map(verdict -> condition(it, ENCRYPTED, verdict)).stream(),
             // A refused volume expansion also gets its own condition, because Degraded shows only
             // the worst problem, and later passes must still be able to read the refusal from the
@@ -67,6 +58,7 @@ final class Conditions {
                 .map(trouble -> new Verdict(false, trouble.reason(), trouble.text()))
                 .map(verdict -> condition(it, VOLUMES_GROWN, verdict))
                 .stream(),
+            DeletionRisk.condition(it).stream(),
             StandbyReport.of(it).condition().stream(),
             EtcdSwitchReport.switchable(it).stream(),
             SwitchoverConditions.promoted(it).stream(),
@@ -90,17 +82,7 @@ final class Conditions {
               .map(text -> new Verdict(false, HealthReason.COPIED_DATA, text))
               .orElseGet(
                   () -> new Verdict(false, HealthReason.NOT_BORN, "no member has started yet"));
-      case QUORUM_LOST ->
-          new Verdict(
-              false,
-              HealthReason.QUORUM_LOST,
-              "a majority of the members does not answer, so nothing can be written"
-                  + LostVolumes.withoutLeader(it)
-                      .map(lost -> ": " + lost.text())
-                      .orElseGet(
-                          () ->
-                              (silentPodsRun(it) ? " until it does" : ": bring their pods back")
-                                  + lastResort(it)));
+      case QUORUM_LOST -> Outage.forClients(it).as(false);
       case HIBERNATED ->
           new Verdict(
               false,
@@ -117,7 +99,7 @@ final class Conditions {
       case DEGRADED ->
           it.situation()
               .map(situation -> unhealthy(it, situation))
-              .orElseGet(() -> new Verdict(false, HealthReason.NO_LEADER, noLeader(it)));
+              .orElseGet(() -> Outage.forClients(it).as(false));
       case READY -> {
         String census = it.situation().map(HealthDiagnosis::census).orElse("");
         boolean served = servingPods(it) == it.desired().replicas();
@@ -207,23 +189,19 @@ final class Conditions {
     return it.outcome() instanceof Outcome.TryAgain(String why) ? " (not yet: " + why + ")" : "";
   }
 
-  private static Verdict degraded(ReportInputs it, Phase phase) {
-    Optional<HealthDiagnosis.Trouble> trouble = HealthDiagnosis.troubles(it);
-    if (trouble.isPresent()) {
-      return new Verdict(true, trouble.get().reason(), trouble.get().text());
-    }
-    return switch (phase) {
-      case DEGRADED -> new Verdict(true, HealthReason.NO_LEADER, noLeader(it));
-      case QUORUM_LOST -> new Verdict(true, HealthReason.QUORUM_LOST, quorumLost(it));
-      case PENDING, READY, RECONFIGURING, HIBERNATED ->
-          plannedRestart(it)
-              .or(
-                  () ->
-                      HealthDiagnosis.tolerated(it)
-                          .map(text -> new Verdict(false, HealthReason.TOLERATED, text)))
-              .or(() -> FaultTolerance.localVolumes(it))
-              .orElseGet(() -> new Verdict(false, HealthReason.AS_EXPECTED, asExpected(it)));
-    };
+  private static Verdict degraded(ReportInputs it) {
+    return Outage.of(it)
+        .filter(outage -> !outage.excused())
+        .map(_ -> Outage.trouble(it))
+        .or(() -> HealthDiagnosis.troubles(it))
+        .map(trouble -> trouble.as(true))
+        .or(() -> plannedRestart(it))
+        .or(
+            () ->
+                HealthDiagnosis.tolerated(it)
+                    .map(text -> new Verdict(false, HealthReason.TOLERATED, text)))
+        .or(() -> FaultTolerance.localVolumes(it))
+        .orElseGet(() -> new Verdict(false, HealthReason.AS_EXPECTED, asExpected(it)));
   }
 
   private static Optional<Verdict> plannedRestart(ReportInputs it) {
@@ -235,80 +213,6 @@ final class Conditions {
     return FaultTolerance.isCrowded(FaultTolerance.condition(it))
         ? "no member has a problem, but too many share one place: see the FaultTolerant condition"
         : "nothing is wrong";
-  }
-
-  /** Explains a missing leader. There may be a leader that only the operator cannot reach. */
-  private static String noLeader(ReportInputs it) {
-    return it.seen()
-        .answering()
-        .filter(node -> node.state().equals(NodeStatus.ACTIVE) && node.leader().isPresent())
-        .max(Comparator.comparingLong(NodeStatus::term))
-        .flatMap(NodeStatus::leader)
-        .map(Member::name)
-        .filter(name -> !answers(it, name))
-        .map(
-            name ->
-                ("the other members follow %s, which does not answer the operator: clients may"
-                        + " still be served, but the operator can change nothing until that member"
-                        + " answers")
-                    .formatted(name))
-        .orElse("a majority of the members is reachable and is electing a leader");
-  }
-
-  private static boolean answers(ReportInputs it, String name) {
-    OptionalInt ordinal = it.desired().names().ordinal(name);
-    return ordinal.isPresent() && it.seen().node(ordinal.getAsInt()).isPresent();
-  }
-
-  /**
-   * Names the members that do not answer. The individual causes are left out, because they change
-   * constantly and the Progressing condition already shows them.
-   */
-  private static String quorumLost(ReportInputs it) {
-    String silent = silent(it).mapToObj(it.desired().names()::pod).collect(joining(", "));
-    return silent.isEmpty()
-        ? "all pods answer, but they do not include a majority of the members"
-        : "no answer from %s; %s"
-            .formatted(
-                silent,
-                silentPodsRun(it)
-                    ? "their pods exist, and writes resume as soon as a majority answers"
-                    : "bring their pods back");
-  }
-
-  private static IntStream silent(ReportInputs it) {
-    return IntStream.range(0, it.desired().replicas())
-        .filter(ordinal -> it.seen().node(ordinal).isEmpty());
-  }
-
-  /**
-   * Whether every unresponsive member has a pod that is running or starting. If so, the user does
-   * not need to intervene.
-   */
-  private static boolean silentPodsRun(ReportInputs it) {
-    return silent(it)
-        .mapToObj(ordinal -> Optional.ofNullable(it.seen().pods().get(ordinal)))
-        .allMatch(pod -> pod.filter(found -> found.problem().isEmpty()).isPresent());
-  }
-
-  /**
-   * Points to the recovery guide, and lists the last log entry of each answering member so that the
-   * user can choose one to recover from. These numbers cause no repeated status writes, because the
-   * logs do not grow without a leader.
-   */
-  private static String lastResort(ReportInputs it) {
-    String ends =
-        it.seen()
-            .active()
-            .map(
-                node ->
-                    "%s: term %d, index %d"
-                        .formatted(node.member().name(), node.lastTerm(), node.lastIndex()))
-            .collect(joining("; "));
-    return ends.isEmpty()
-        ? ""
-        : "; if they are permanently lost, see docs/repair/lost-majority.md (last log entries: %s)"
-            .formatted(ends);
   }
 
   private static Verdict safetyMode(SafetyMode mode) {

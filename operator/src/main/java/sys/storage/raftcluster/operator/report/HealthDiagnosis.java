@@ -9,7 +9,6 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.ObservedReplica;
 import sys.storage.raftcluster.operator.observe.ObservedWorkload;
 import sys.storage.raftcluster.operator.observe.RepairPause;
@@ -29,7 +28,10 @@ import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
-/** Finds the cluster's problems. Only the most severe problem is reported. */
+/**
+ * Finds the cluster's problems. Only the most severe problem is reported, and an {@link Outage}
+ * comes before all of these.
+ */
 final class HealthDiagnosis {
 
   /**
@@ -37,12 +39,17 @@ final class HealthDiagnosis {
    *
    * @param text a sentence that a person can act on
    */
-  record Trouble(Reason reason, String text) {}
+  record Trouble(Reason reason, String text) {
+    Conditions.Verdict as(boolean holds) {
+      return new Conditions.Verdict(holds, reason, text);
+    }
+  }
 
   private HealthDiagnosis() {}
 
   static Optional<Trouble> troubles(ReportInputs it) {
     return impairment(it)
+        .or(() -> IgnoredFields.restore(it))
         .or(() -> auth(it))
         .or(() -> held(it))
         .or(() -> growthRefused(it))
@@ -61,7 +68,7 @@ final class HealthDiagnosis {
   }
 
   /** This is no impairment, because the member serves. */
-  private static Optional<Trouble> limitsTooLow(ReportInputs it) {
+  static Optional<Trouble> limitsTooLow(ReportInputs it) {
     return Stream.concat(
             it.seen().answering(),
             it.seen().readReplicas().stream()
@@ -215,18 +222,19 @@ final class HealthDiagnosis {
     return it.before().conditions().stream().anyMatch(HealthReason.REPAIR_REFUSED::matches);
   }
 
-  /**
-   * Reports objects that another writer keeps reverting. This is worth noting, but not a problem.
-   */
+  /** Reports what differs from the spec, but does not impair the voters. */
   static Optional<String> tolerated(ReportInputs it) {
+    return reverted(it).or(() -> missingReadReplicas(it));
+  }
+
+  static Optional<String> reverted(ReportInputs it) {
     return it.seen().workload().givenUp().entrySet().stream()
         .filter(entry -> !entry.getValue().refused())
         .min(Map.Entry.comparingByKey())
         .map(
             entry ->
                 "another writer keeps reverting the %s, so the operator leaves it as it is: %s"
-                    .formatted(ActionDescriptions.kind(entry.getKey()), entry.getValue().why()))
-        .or(() -> missingReadReplicas(it));
+                    .formatted(ActionDescriptions.kind(entry.getKey()), entry.getValue().why()));
   }
 
   /** Missing read replicas are tolerated: they do not vote, and the others serve the reads. */
@@ -280,10 +288,8 @@ final class HealthDiagnosis {
                     .node(pod.ordinal())
                     .filter(node -> node.state().equals(NodeStatus.FENCED))
                     .isEmpty())
-        .map(ObservedPod::problem)
-        .flatMap(Optional::stream)
-        .findFirst()
-        .map(problem -> new Trouble(problem.kind().reason(), problem.text()));
+        .flatMap(pod -> pod.problem().map(problem -> Remedies.ofPod(it, pod, problem)).stream())
+        .findFirst();
   }
 
   /**

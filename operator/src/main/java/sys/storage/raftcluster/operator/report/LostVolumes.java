@@ -17,7 +17,7 @@ final class LostVolumes {
   private LostVolumes() {}
 
   static Optional<Trouble> withoutLeader(ReportInputs it) {
-    if (it.situation().isPresent() || it.desired().replicas() == 0 || Phases.majorityAnswers(it)) {
+    if (it.situation().isPresent() || it.desired().replicas() == 0 || Outage.majorityAnswers(it)) {
       return Optional.empty();
     }
     List<String> voters = it.voterNames();

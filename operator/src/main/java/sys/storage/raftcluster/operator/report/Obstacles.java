@@ -51,6 +51,7 @@ final class Obstacles {
     boolean changing = starting || isUpdating(it) || ungrownVolume(it).isPresent();
     return Stream.of(
             paused(it, next).stream().map(trouble -> blocked(trouble, false)),
+            IgnoredFields.restore(it).stream().map(trouble -> blocked(trouble, false)),
             failingPods(it),
             refusals(it).map(trouble -> blocked(trouble, starting)),
             curable(it).map(trouble -> blocked(trouble, changing)),
@@ -77,6 +78,7 @@ final class Obstacles {
       case HealthReason.CONTAINER_CONFIG_ERROR,
           HealthReason.PODS_NOT_CREATED,
           HealthReason.REPAIR_REFUSED,
+          HealthReason.FIELD_IGNORED,
           HealthReason.RESTORATION_FAILS,
           HealthReason.VOLUME_LOST,
           BackupReason.PODS_NOT_CREATED,
@@ -84,6 +86,7 @@ final class Obstacles {
           AuthReason.ROOT_PASSWORD_UNUSABLE,
           StandbyReason.ACCESS_UNUSABLE ->
           OTHER_CONTROLLERS;
+      case BackupReason.RESTORE_IGNORED, BackupReason.RESTORE_UNCONFIRMED -> Duration.ZERO;
       case Reason _ -> RETRIES;
     };
   }
@@ -111,10 +114,10 @@ final class Obstacles {
   private static Stream<SpecState.Blocked> failingPods(ReportInputs it) {
     return SpecProgress.wantedPods(it)
         .filter(pod -> pod.terminating() || (!pod.outdated() && !isTemplateChanging(it)))
-        .flatMap(pod -> pod.problem().map(problem -> ofPod(pod, problem)).stream());
+        .flatMap(pod -> pod.problem().map(problem -> ofPod(it, pod, problem)).stream());
   }
 
-  private static SpecState.Blocked ofPod(ObservedPod pod, PodProblem problem) {
+  private static SpecState.Blocked ofPod(ReportInputs it, ObservedPod pod, PodProblem problem) {
     boolean mayPass =
         switch (problem.kind()) {
           // A member that has exited once may need minutes to load its data again.
@@ -122,7 +125,7 @@ final class Obstacles {
           case MADE_ELSEWHERE -> true;
           case IMAGE_PULL_FAILED, UNSCHEDULABLE, STUCK, NOT_STARTED, CONTAINER_CONFIG -> false;
         };
-    return blocked(new Trouble(problem.kind().reason(), problem.text()), mayPass);
+    return blocked(Remedies.ofPod(it, pod, problem), mayPass);
   }
 
   private static Stream<Trouble> refusals(ReportInputs it) {
@@ -144,6 +147,8 @@ final class Obstacles {
   private static Stream<Trouble> curable(ReportInputs it) {
     return Stream.of(
             HealthDiagnosis.full(it),
+            HealthDiagnosis.limitsTooLow(it),
+            IgnoredFields.setting(it),
             StandbyReport.trouble(it).filter(_ -> it.desired().replicas() > 0),
             backup(
                 it,
@@ -154,13 +159,11 @@ final class Obstacles {
         .flatMap(Optional::stream);
   }
 
-  /**
-   * Reports a lost volume that will not be healed, because healing is off or there is no leader.
-   */
+  /** Reports a lost volume that will not be healed, because healing is off. */
   private static Optional<Trouble> lostVolume(ReportInputs it) {
     return HealthDiagnosis.impairment(it)
         .filter(trouble -> trouble.reason().equals(HealthReason.VOLUME_LOST))
-        .filter(_ -> it.desired().healAfter().isEmpty() || it.situation().isEmpty());
+        .filter(_ -> it.desired().healAfter().isEmpty());
   }
 
   private static Optional<Trouble> backup(ReportInputs it, String type, BackupReason... reasons) {

@@ -1,6 +1,12 @@
 package sys.storage.raftcluster.operator.report;
 
+import java.util.Optional;
+import java.util.Set;
 import sys.storage.raftcluster.api.Annotations;
+import sys.storage.raftcluster.operator.observe.ObservedPod;
+import sys.storage.raftcluster.operator.observe.ObservedTopology;
+import sys.storage.raftcluster.operator.observe.ObservedVolume;
+import sys.storage.raftcluster.operator.observe.PodProblem;
 import sys.storage.raftcluster.operator.plan.Healing;
 import sys.storage.raftcluster.operator.workload.Names;
 
@@ -31,5 +37,33 @@ final class Remedies {
       case Healing.Decision.Wait(String why) ->
           "to replace %s, %s; %s".formatted(member, byHand, why);
     };
+  }
+
+  /** Adds to the scheduler's message which voter has taken the only place for the pod's volume. */
+  static HealthDiagnosis.Trouble ofPod(ReportInputs it, ObservedPod pod, PodProblem problem) {
+    ObservedTopology topology = it.seen().topology();
+    Set<String> places =
+        problem.kind() == PodProblem.Kind.UNSCHEDULABLE ? placesOf(it, pod) : Set.of();
+    String advice =
+        it.seen().pods().values().stream()
+            .filter(
+                other ->
+                    places.contains(topology.podNodes().getOrDefault(other.name(), ""))
+                        && !places.containsAll(placesOf(it, other)))
+            .findFirst()
+            .map(
+                other ->
+                    "; %1$s may be in the way, because it runs on %2$s, which the volume of %3$s needs. Delete the pod %1$s, whose volume also works elsewhere. If the remaining voters are no majority, writes pause until one of the two runs"
+                        .formatted(other.name(), topology.podNodes().get(other.name()), pod.name()))
+            .orElse("");
+    return new HealthDiagnosis.Trouble(problem.kind().reason(), problem.text() + advice);
+  }
+
+  private static Set<String> placesOf(ReportInputs it, ObservedPod pod) {
+    return Optional.ofNullable(it.seen().claims().get(pod.ordinal()))
+        .filter(_ -> pod.equals(it.seen().pods().get(pod.ordinal())))
+        .flatMap(it.seen().topology()::volumeOf)
+        .map(ObservedVolume::nodes)
+        .orElse(Set.of());
   }
 }

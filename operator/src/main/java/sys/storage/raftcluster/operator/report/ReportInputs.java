@@ -41,6 +41,10 @@ public record ReportInputs(
     return new ReportInputs(other, desired, seen, action, outcome, drawnId, now);
   }
 
+  WaitConditions waitConditions() {
+    return new WaitConditions(before().conditions(), cluster.getMetadata().getGeneration(), now);
+  }
+
   RaftClusterStatus before() {
     return cluster.getStatus() == null ? RaftClusterStatus.EMPTY : cluster.getStatus();
   }

@@ -25,7 +25,8 @@ final class SpecProgress {
   static SpecState of(ReportInputs it) {
     Action next =
         it.desired().paused() ? Planner.unpaused(it.desired(), it.seen(), it.now()) : it.action();
-    return Obstacles.first(it, next)
+    return outage(it)
+        .or(() -> Obstacles.first(it, next))
         .or(() -> planned(it, next))
         .or(() -> it.desired().replicas() == 0 ? surplusPods(it) : awaited(it))
         .orElseGet(
@@ -35,6 +36,10 @@ final class SpecProgress {
                         ? hold.reason().reported()
                         : ProgressReason.SETTLED,
                     "the spec is in effect"));
+  }
+
+  private static Optional<SpecState> outage(ReportInputs it) {
+    return Outage.of(it).map(Outage::blocked);
   }
 
   private static Optional<SpecState> planned(ReportInputs it, Action next) {
@@ -79,6 +84,7 @@ final class SpecProgress {
         .or(() -> surplusPods(it))
         .or(() -> tls(it))
         .or(() -> standby(it))
+        .or(() -> restore(it))
         .or(() -> backups(it));
   }
 
@@ -123,6 +129,13 @@ final class SpecProgress {
     return TlsCondition.of(it)
         .filter(verdict -> !verdict.reason().equals(TlsReason.TLS_REQUIRED))
         .map(SpecProgress::underWay);
+  }
+
+  private static Optional<SpecState> restore(ReportInputs it) {
+    return it.desired().restores()
+            && Conditions.find(it.before(), RaftClusterStatus.RESTORED).isEmpty()
+        ? waitingForBackups("the operator has not checked the result of spec.restoreFrom yet")
+        : Optional.empty();
   }
 
   private static Optional<SpecState> standby(ReportInputs it) {

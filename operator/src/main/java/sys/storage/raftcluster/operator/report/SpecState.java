@@ -20,7 +20,13 @@ public sealed interface SpecState {
    *
    * @param patience how long it may last
    * @param mayPass whether work is under way that may remove it, however long it has lasted
+   * @param outlastsEdits whether its time runs on when the spec changes
    */
-  record Blocked(Reason reason, String text, Duration patience, boolean mayPass)
-      implements SpecState {}
+  record Blocked(
+      Reason reason, String text, Duration patience, boolean mayPass, boolean outlastsEdits)
+      implements SpecState {
+    public Blocked(Reason reason, String text, Duration patience, boolean mayPass) {
+      this(reason, text, patience, mayPass, false);
+    }
+  }
 }

@@ -7,8 +7,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
@@ -67,10 +69,20 @@ public final class StatusReport {
         DataSize.mebibytes(it.seen()),
         situation.map(s -> QuorumArithmetic.tolerance(s.configuration(), s.live())).orElse(0),
         MinimumVolumeSize.size(it),
+        provenImage(it),
         situation.map(s -> members(it, s)).orElse(before.members()),
         violations(it),
         StandbyReport.of(it).state(),
         Conditions.of(it, phase));
+  }
+
+  private static String provenImage(ReportInputs it) {
+    Set<String> ready = it.seen().workload().rollout().readyImages();
+    return Stream.concat(
+            Stream.of(it.cluster().getSpec().image(), it.before().image()), ready.stream().sorted())
+        .filter(ready::contains)
+        .findFirst()
+        .orElse(it.before().image());
   }
 
   private static String clusterId(ReportInputs it, RaftClusterStatus before) {

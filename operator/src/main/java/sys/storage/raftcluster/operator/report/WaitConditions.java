@@ -9,7 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import sys.storage.raftcluster.operator.reason.HealthReason;
+import sys.storage.raftcluster.operator.reason.Reason;
 
 /**
  * The conditions for which tools wait: {@code Reconciling} and {@code Stalled} for kstatus, which
@@ -17,7 +20,8 @@ import java.util.stream.Stream;
  *
  * <p>Tools roll back at the first {@code Stalled=True}, so a new obstacle only makes it {@code
  * Unknown}. The time of that transition tells later passes, and later operators, how long the
- * obstacle has lasted. Each generation starts anew, because it may be the remedy.
+ * obstacle has lasted. Each generation starts anew, because it may be the remedy. An {@link Outage}
+ * is one obstacle, whichever of its two reasons it has.
  */
 public final class WaitConditions {
   static final String UP_TO_DATE = "UpToDate";
@@ -27,6 +31,9 @@ public final class WaitConditions {
   private static final String TRUE = "True";
   private static final String FALSE = "False";
   private static final String UNKNOWN = "Unknown";
+
+  private static final Set<Reason> OUTAGE =
+      Set.of(HealthReason.NO_LEADER, HealthReason.QUORUM_LOST);
 
   private final List<Condition> before;
   private final long generation;
@@ -51,7 +58,8 @@ public final class WaitConditions {
   }
 
   Stream<Condition> of(SpecState state) {
-    String stalled = state instanceof SpecState.Blocked blocked ? stalled(blocked) : FALSE;
+    String stalled =
+        state instanceof SpecState.Blocked blocked ? (hasStalled(blocked) ? TRUE : UNKNOWN) : FALSE;
     boolean done = state instanceof SpecState.InEffect;
     return Stream.of(
         condition(UP_TO_DATE, done ? TRUE : FALSE, state),
@@ -59,13 +67,23 @@ public final class WaitConditions {
         condition(STALLED, stalled, state));
   }
 
-  private String stalled(SpecState.Blocked blocked) {
-    boolean lasts =
-        old(STALLED)
-            .filter(old -> isAbout(old, blocked))
-            .filter(old -> old.getStatus().equals(TRUE) || isOverdue(old, blocked))
+  boolean hasStalled(SpecState.Blocked blocked) {
+    return blocked.patience().isZero()
+        || old(STALLED)
+            .filter(
+                old ->
+                    old.getStatus().equals(TRUE)
+                        ? staysStalled(old, blocked)
+                        : isAbout(old, blocked) && isOverdue(old, blocked))
             .isPresent();
-    return lasts || blocked.patience().isZero() ? TRUE : UNKNOWN;
+  }
+
+  /** Neither the start nor the end of an outage gives a stalled cluster new time. */
+  private boolean staysStalled(Condition old, SpecState.Blocked blocked) {
+    return isAbout(old, blocked)
+        || (isCurrent(old)
+            && !blocked.mayPass()
+            && (isOutage(old) || OUTAGE.contains(blocked.reason())));
   }
 
   private boolean isOverdue(Condition old, SpecState.Blocked blocked) {
@@ -75,7 +93,18 @@ public final class WaitConditions {
   }
 
   private boolean isAbout(Condition old, SpecState state) {
-    return Objects.equals(old.getObservedGeneration(), generation) && state.reason().matches(old);
+    boolean continues =
+        isCurrent(old) || (state instanceof SpecState.Blocked blocked && blocked.outlastsEdits());
+    return continues
+        && (OUTAGE.contains(state.reason()) ? isOutage(old) : state.reason().matches(old));
+  }
+
+  private boolean isCurrent(Condition old) {
+    return Objects.equals(old.getObservedGeneration(), generation);
+  }
+
+  private static boolean isOutage(Condition old) {
+    return OUTAGE.stream().anyMatch(reason -> reason.matches(old));
   }
 
   private Condition condition(String type, String status, SpecState state) {

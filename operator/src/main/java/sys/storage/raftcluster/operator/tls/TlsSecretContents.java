@@ -228,7 +228,12 @@ public final class TlsSecretContents {
   }
 
   private Secret empty(TlsSecret which) {
-    return new DesiredObjects(cluster, Optional.empty()).secret(which.nameIn(hosts.names()));
+    var objects = new DesiredObjects(cluster, Optional.empty());
+    String name = which.nameIn(hosts.names());
+    // The clients of retained data trust this CA, and may have certificates from it.
+    return which == TlsSecret.AUTHORITY && cluster.getSpec().retainStorage()
+        ? objects.retainedSecret(name)
+        : objects.secret(name);
   }
 
   private static Secret filled(Secret secret, Map<String, String> texts) {

@@ -12,10 +12,12 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import sys.storage.raftcluster.api.DestinationSpec;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterSpec;
+import sys.storage.raftcluster.api.RaftClusterStatus;
 
 /**
  * What backup, drill, archive and restore pods have in common. Most of it is the members'.
@@ -75,6 +77,16 @@ record BackupPodTemplate(RaftCluster cluster, DestinationSpec destination) {
     return WantedPod.sealed(owner, pod, spec.resources());
   }
 
+  /**
+   * A broken update is when the backups matter most, so a new image must first work in a member.
+   */
+  private String image() {
+    return Optional.ofNullable(cluster.getStatus())
+        .map(RaftClusterStatus::image)
+        .filter(it -> !it.isEmpty())
+        .orElse(cluster.getSpec().image());
+  }
+
   private Names names() {
     return new Names(cluster.getMetadata().getName());
   }
@@ -112,8 +124,8 @@ record BackupPodTemplate(RaftCluster cluster, DestinationSpec destination) {
     mountFiles(pod, container, settings, task.needs);
     container
         .withName(Names.CONTAINER)
-        .withImage(spec.image())
-        .withImagePullPolicy(PullPolicy.of(spec.image()))
+        .withImage(image())
+        .withImagePullPolicy(PullPolicy.of(image()))
         .withArgs(task.words.stream().map(BackupPodEnvironment::literal).toList())
         .addToArgs("--report=/dev/termination-log")
         .withEnv(

@@ -25,7 +25,7 @@ final class ClaimMetadata {
           "applyset.kubernetes.io/part-of",
           "kubectl.kubernetes.io/last-applied-configuration");
 
-  private static final Map<String, String> NO_PRUNING =
+  static final Map<String, String> NO_PRUNING =
       Map.of(
           "argocd.argoproj.io/sync-options", "Prune=false,Delete=false",
           "argocd.argoproj.io/compare-options", "IgnoreExtraneous",

@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -105,7 +106,18 @@ public final class DesiredObjects {
 
   /** Returns an additional Secret of the cluster, without data. */
   public Secret secret(String name) {
+    return annotated(plain(name));
+  }
+
+  /** Returns a Secret that, like the claims, stays for the next RaftCluster of this name. */
+  public Secret retainedSecret(String name) {
     Secret secret = plain(name);
+    secret.getMetadata().setOwnerReferences(List.of());
+    annotated(secret).getMetadata().getAnnotations().putAll(ClaimMetadata.NO_PRUNING);
+    return secret;
+  }
+
+  private Secret annotated(Secret secret) {
     var annotations = new TreeMap<>(cluster.getSpec().annotations());
     annotations.put(DIGEST, digest(secret));
     secret.getMetadata().setAnnotations(annotations);

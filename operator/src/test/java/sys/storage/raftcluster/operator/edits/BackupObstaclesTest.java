@@ -281,6 +281,28 @@ class BackupObstaclesTest {
   }
 
   @Test
+  void aRestoreThatRetainedClaimsHavePreventedNamesThem() {
+    String claims = "persistentvolumeclaims";
+    world.store.create(
+        claims,
+        BackupStore.yaml(
+            "{metadata: {name: data-demo-0, labels: {storage.sys/cluster: demo}}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}"));
+    world.store.edit(
+        claims,
+        "data-demo-0",
+        it -> it.withObjectProperty("metadata").put("creationTimestamp", "2019-01-01T00:00:00Z"));
+    world.patch("restoreFrom: {backup: first}");
+    world.steps(1);
+    assertThat(world.condition("Restored"))
+        .startsWith("False RestoreIgnored")
+        .contains("data-demo-0");
+
+    world.patch("restoreFrom: null");
+    world.steps(1);
+    assertThat(world.condition("Restored")).doesNotContain("False");
+  }
+
+  @Test
   void toolsCanWaitForABackup() {
     assertThat(waitConditions("first")).containsExactly("UpToDate");
     world.obstacles.add(BackupObstacle.FULL_QUOTA);

@@ -107,7 +107,7 @@ class EditsTest {
     assertThatThrownBy(() -> play(volumes, 3, 200, EditsTest::writesThatLeaveServicesAsTheyAre))
         .hasRootCauseInstanceOf(Broken.class)
         .rootCause()
-        .hasMessageContaining("Service demo-");
+        .hasMessageContainingAll("FieldIgnored", "reverting the service");
   }
 
   @FunctionalInterface

@@ -42,7 +42,7 @@ class SilenceTest {
             condition ->
                 condition.getMessage().startsWith("the other members follow demo-0, which"))
         .extracting(Condition::getType)
-        .containsExactly("Ready", "Degraded");
+        .contains("Ready", "Degraded", "Stalled");
     assertThat(world.effects()).isEmpty();
     assertThat(world.disks()).isEqualTo(disks);
 

@@ -51,11 +51,15 @@ class WaitingToolsTest {
   void aBrokenImageFailsAndItsRollbackDoesNot(int replicas) throws InterruptedException {
     Release release = install(replicas);
     assertThat(release.upgrade(spec -> spec.put("image", "typo")).await()).isEqualTo(FAILED);
+    String reason = replicas == 1 ? "QuorumLost" : "ImagePullFailed";
     assertThat(release.shown())
-        .containsSubsequence("Stalled=Unknown ImagePullFailed", "Stalled=True ImagePullFailed");
+        .containsSubsequence("Stalled=Unknown " + reason, "Stalled=True " + reason);
+    assertThat(cluster.resource().orElseThrow().at("/status/image").asText())
+        .isNotEmpty()
+        .isNotEqualTo("typo");
 
     cluster.stopKubernetes(true);
-    assertThat(release.restoreImage().await(20)).isEqualTo(IN_PROGRESS);
+    assertThat(release.restoreImage().await(10)).isEqualTo(IN_PROGRESS);
     cluster.stopKubernetes(false);
     assertThat(release.await()).isEqualTo(CURRENT);
   }

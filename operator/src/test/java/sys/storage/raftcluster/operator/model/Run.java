@@ -60,6 +60,9 @@ public final class Run {
     try {
       PassResult result = reconciliation.pass(world.resource.read(), objects);
       world.rules.completed(result.outcome());
+      if (!(result.action() instanceof Action.Annotate)) { // Such a pass writes no status.
+        world.rules.reported();
+      }
       action = Optional.of(result.action());
     } catch (CallFault.Killed | KubernetesClientException e) {
       // The next pass is another operator's, or the same one's next attempt.

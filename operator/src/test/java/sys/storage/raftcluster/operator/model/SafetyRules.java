@@ -24,6 +24,7 @@ import sys.storage.raftcluster.operator.plan.Outcome;
  */
 final class SafetyRules {
 
+  final WaitRules verdicts;
   private final World world;
   private final Set<MemberId> restarted = new HashSet<>();
   private final Set<String> claimUids = new HashSet<>();
@@ -41,6 +42,7 @@ final class SafetyRules {
 
   SafetyRules(World world) {
     this.world = world;
+    this.verdicts = new WaitRules(world);
   }
 
   // ---- Who acts --------------------------------------------------------------------------------
@@ -106,6 +108,12 @@ final class SafetyRules {
     }
   }
 
+  void reported() {
+    if (!isOfThePast()) {
+      verdicts.outagesFail(acting.orElseThrow());
+    }
+  }
+
   private static void terminatingLeadersAreFound(Acting operator) {
     if (operator.leaderTerminates && !operator.heardLeader) {
       throw new Broken(
@@ -124,6 +132,7 @@ final class SafetyRules {
         operator -> {
           operator.seen = truth();
           operator.heardLeader = true;
+          verdicts.leaderIsHeard();
         });
   }
 
@@ -342,7 +351,7 @@ final class SafetyRules {
   }
 
   void statusIsWritten(RaftClusterStatus status) {
-    acting.ifPresent(operator -> WaitRules.currentMeansInEffect(world, operator, status));
+    acting.ifPresent(operator -> verdicts.currentMeansInEffect(operator, status));
     for (Condition condition : status.conditions()) {
       if (condition.getType().equals(RaftClusterStatus.FAULT_TOLERANT)
           && condition.getStatus().equals("True")) {

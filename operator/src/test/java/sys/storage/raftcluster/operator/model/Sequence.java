@@ -3,6 +3,7 @@ package sys.storage.raftcluster.operator.model;
 import static sys.storage.raftcluster.api.Annotations.FORCE_NEW_CLUSTER;
 import static sys.storage.raftcluster.api.Annotations.REPLACE_MEMBER;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,6 +69,7 @@ public final class Sequence {
    */
   public void play(List<Incident> incidents) {
     incidents.forEach(this::strike);
+    letAnOutageLast();
     makePeace();
     if (replicas == 0) {
       fallAsleep();
@@ -78,6 +80,18 @@ public final class Sequence {
 
     isAsSpecified();
     isQuiet();
+  }
+
+  /** Few random outages outlast the time that the status allows them. */
+  private void letAnOutageLast() {
+    run.callFaults.calm();
+    for (int minutes : List.of(1, 12)) {
+      if (world.raft.leader.isEmpty()) {
+        pass(3);
+        world.now = world.now.plus(Duration.ofMinutes(minutes));
+        pass();
+      }
+    }
   }
 
   public World world() {
@@ -372,6 +386,9 @@ public final class Sequence {
 
   private void isQuiet() {
     pass();
+    if (!healing || world.informers.showsNodes()) {
+      world.rules.verdicts.require("SettledIsCurrent", ToolVerdict.CURRENT);
+    }
     int writes = world.writes.count();
     pass(2);
     if (world.writes.count() != writes) {

@@ -1,17 +1,88 @@
 package sys.storage.raftcluster.operator.model;
 
 import io.fabric8.kubernetes.api.model.Quantity;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.RaftClusterSpec;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 
-/** A resource that tools call current has its spec in effect on every member. */
+/** What kstatus and the shipped rules for Argo CD and Flux must say about the model. */
 final class WaitRules {
-  private WaitRules() {}
+  private static final Duration ELECTION = Duration.ofSeconds(30);
+  private static final Duration PLANNED_START = Duration.ofMinutes(11);
+
+  private final World world;
+
+  /** Since when each pass has met the cluster without a leader, with the same spec and members. */
+  private Optional<Instant> leaderlessSince = Optional.empty();
+
+  private List<Object> circumstances = List.of();
+
+  WaitRules(World world) {
+    this.world = world;
+  }
+
+  void leaderIsHeard() {
+    leaderlessSince = Optional.empty();
+  }
+
+  /** Judges the status that a complete pass has left. */
+  void outagesFail(Acting operator) {
+    RaftClusterStatus status = world.status();
+    List<Object> now =
+        List.of(
+            world.resource.generation(),
+            operator.seen.live(),
+            Set.copyOf(world.silent),
+            operator.stopped,
+            Set.copyOf(world.pods.values()));
+    boolean outage =
+        operator.seen.leader().isEmpty()
+            && status.configurationIndex() > 0
+            && world.spec().replicas() > 0
+            && status.observedGeneration() == world.resource.generation();
+    if (!outage || !now.equals(circumstances) || leaderlessSince.isEmpty()) {
+      leaderlessSince = Optional.of(world.now).filter(_ -> outage);
+      circumstances = now;
+      return;
+    }
+    // Only voters that are still starting can excuse a longer outage.
+    Duration limit =
+        world.pods.size() >= world.voters().size()
+                && operator.stopped.isEmpty()
+                && world.silent.isEmpty()
+            ? ELECTION
+            : PLANNED_START;
+    if (leaderlessSince.get().plus(limit).isBefore(world.now)) {
+      require("OutagesFail", ToolVerdict.FAILED);
+    }
+  }
+
+  /** Requires one verdict of all tools. */
+  void require(String rule, ToolVerdict verdict) {
+    List<ToolVerdict> verdicts = verdicts(world.status());
+    if (!verdicts.stream().allMatch(verdict::equals)) {
+      throw new Broken(
+          rule,
+          "kstatus, Argo CD and Flux say %s to %s; %s"
+              .formatted(verdicts, world.status().conditions(), world));
+    }
+  }
+
+  private List<ToolVerdict> verdicts(RaftClusterStatus status) {
+    long generation = world.resource.generation();
+    return Stream.concat(
+            Stream.of(ToolVerdict.of(generation, status)),
+            HealthRules.of(generation, world.spec().replicas(), status).stream())
+        .toList();
+  }
 
   /** Returns how the real pods and disks differ from the spec. */
   static Optional<String> shortfall(World world) {
@@ -32,8 +103,12 @@ final class WaitRules {
     return Optional.empty();
   }
 
-  static void currentMeansInEffect(World world, Acting operator, RaftClusterStatus status) {
-    if (ToolVerdict.of(world.resource.generation(), status) != ToolVerdict.CURRENT) {
+  void currentMeansInEffect(Acting operator, RaftClusterStatus status) {
+    List<ToolVerdict> verdicts = verdicts(status);
+    if (verdicts.contains(ToolVerdict.FAILED) && Set.copyOf(verdicts).size() > 1) {
+      throw new Broken("ToolsAgreeOnFailure", "kstatus, Argo CD and Flux say " + verdicts);
+    }
+    if (!verdicts.contains(ToolVerdict.CURRENT)) {
       return;
     }
     if (operator.shortfall.isPresent()) {

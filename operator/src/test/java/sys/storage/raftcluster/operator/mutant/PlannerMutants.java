@@ -23,6 +23,11 @@ final class PlannerMutants {
     return new Change("sys.storage.raftcluster.operator." + target, List.of(edits));
   }
 
+  /** The guard would hold back what a broken rule asks for. */
+  private static Change withoutGuard() {
+    return in("plan.MajorityGuard", new Returns("isNeeded", false));
+  }
+
   /** The mutants that a repeated sync reveals. */
   static List<Mutant> ofSyncs() {
     return List.of(
@@ -72,7 +77,8 @@ final class PlannerMutants {
             "a member moves while another is unhealthy",
             "The second of three voters loses its disk.",
             killedBy("StorageMovesKeepMajorities"),
-            in("plan.StorageMove", new Returns("unhealthyVoters", Optional.empty()))),
+            in("plan.StorageMove", new Returns("unhealthyVoters", Optional.empty())),
+            withoutGuard()),
         mutant(
             "volumes are replaced without permission",
             "A typing error that names another class deletes every disk.",
@@ -117,7 +123,8 @@ final class PlannerMutants {
             "healing does not ask for a majority",
             "The other one of two voters is healthy, but cannot replace its peer.",
             killedBy("HealingKeepsMajorities"),
-            in("plan.Healing", new CallGives("othersAreHealthy", "holds", true))),
+            in("plan.Healing", new CallGives("othersAreHealthy", "holds", true)),
+            withoutGuard()),
         mutant(
             "healing ignores the health of the other voters",
             "The disk that it gives up may be needed for the next majority.",
@@ -150,11 +157,16 @@ final class PlannerMutants {
         "a lagging voter is always restarted",
         "The quorum depends on it while another voter is down.",
         killedBy("RestartsKeepMajorities"),
-        in("plan.Situation", new Returns("quorumNeeds", false)));
+        withoutGuard());
   }
 
   static List<Mutant> all() {
     return List.of(
+        mutant(
+            "a lesser obstacle wins over an outage",
+            "A pod that waits for a Kubernetes node gets ten minutes, while no client is served.",
+            killedBy("OutagesFail"),
+            in("report.SpecProgress", new Returns("outage", Optional.empty()))),
         mutant(
             "a spec is in effect as soon as the planner rests",
             "The last pod of a rolling update may still be starting, or may never start.",
@@ -178,7 +190,8 @@ final class PlannerMutants {
             in(
                 "observe.NodeObserver",
                 new CallsInstead("leader", "max", "min"),
-                new ConstantIs("confirmed", 1, 0))),
+                new ConstantIs("confirmed", 1, 0)),
+            withoutGuard()),
         mutant(
             "a disk is known by its position",
             "A wiped one is another member, and has forgotten what that one promised.",
@@ -265,13 +278,14 @@ final class PlannerMutants {
             "Each restart is one more voter down.",
             killedBy("OneVoterAtATime", "RestartsKeepMajorities"),
             in("plan.QuorumArithmetic", new Returns("mayRestart", true)),
-            in("plan.Situation", new Returns("quorumNeeds", false)),
+            withoutGuard(),
             in("plan.RollingUpdate", new Returns("anotherIsOnItsWay", false))),
         mutant(
             "a disk is given up whatever the others hold",
             "A request does not skip the arithmetic.",
             killedBy("RestartsKeepMajorities", "MembersKeepTheirClaims", "DataStaysOnMajorities"),
-            in("plan.MemberReplacement", new Returns("neededForMajority", Optional.empty()))),
+            in("plan.MemberReplacement", new Returns("neededForMajority", Optional.empty())),
+            withoutGuard()),
         mutant(
             "learners vote before they have caught up",
             "A majority of empty disks elects anybody.",

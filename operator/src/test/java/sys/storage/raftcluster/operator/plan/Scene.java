@@ -467,7 +467,7 @@ final class Scene extends Wishes {
             AdminSecrets.NONE,
             ObservedTls.PLAIN,
             ObservedPrimary.NONE,
-            new ObservedRollout(false, Map.of(), Optional.empty(), misrouted),
+            new ObservedRollout(false, Map.of(), Optional.empty(), misrouted, Set.of()),
             Optional.empty()),
         pods,
         claims,

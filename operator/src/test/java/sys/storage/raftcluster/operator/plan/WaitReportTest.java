@@ -18,12 +18,16 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterStatus;
+import sys.storage.raftcluster.operator.observe.KubernetesNode;
 import sys.storage.raftcluster.operator.observe.LookupResult;
 import sys.storage.raftcluster.operator.observe.MemberTlsSettings;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedAuth;
 import sys.storage.raftcluster.operator.observe.ObservedTls;
+import sys.storage.raftcluster.operator.observe.ObservedTopology;
+import sys.storage.raftcluster.operator.observe.ObservedVolume;
 import sys.storage.raftcluster.operator.observe.ObservedWorkload;
+import sys.storage.raftcluster.operator.observe.PodProblem;
 import sys.storage.raftcluster.operator.observe.Readiness;
 import sys.storage.raftcluster.operator.observe.RootPassword;
 import sys.storage.raftcluster.operator.report.ClusterEvent;
@@ -274,5 +278,106 @@ class WaitReportTest {
                 new Condition(now.toString(), "", generation, reason, holds, "LogArchived"))));
     report(new Scene());
     assertThat(condition("UpToDate")).startsWith(expected);
+  }
+
+  @Test
+  void anOutageStaysFailedThroughOtherReasonsAndAScaleOut() {
+    report(new Scene(), new Scene().leaderless());
+    assertThat(condition("Stalled")).startsWith("Unknown NoLeader");
+    report(new Scene().leaderless().silentNode(1).broken(2, false));
+    assertThat(List.of(condition("Stalled"), condition("Degraded")))
+        .allSatisfy(it -> assertThat(it).startsWith("True QuorumLost").contains("ImagePullFailed"));
+    cluster.getMetadata().setGeneration(2L);
+    report(new Scene().leaderless().wanted(5));
+    assertThat(condition("Stalled")).startsWith("True NoLeader");
+    report(new Scene());
+    assertThat(condition("UpToDate")).startsWith("True");
+  }
+
+  @Test
+  void aPlannedRestartDoesNotHideThatTheOthersElectNoLeader() {
+    Scene cut = away(Readiness.STARTING).leaderless();
+    report(new Scene().outdated(1), cut, cut);
+    assertThat(List.of(condition("Stalled"), condition("Degraded")))
+        .allMatch(it -> it.startsWith("True NoLeader"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "historyRetention, 1h",
+    "maxTxnOps, 500",
+    "metricsPort, 2381",
+    "watchProgressNotifyInterval, 5s"
+  })
+  void aFieldThatTheMembersDoNotKnowIsNotInEffect(String field, String value) {
+    cluster.setSpec(Specs.edited(Specs.replicas(3), Map.of(field, value)));
+    report(new Scene(), new Scene(), new Scene());
+    assertThat(condition("Stalled")).startsWith("True FieldIgnored").contains("spec." + field);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"RestoreIgnored", "RestoreUnconfirmed"})
+  void aRestoreIsInEffectOnlyOnceItIsConfirmedOrGivenUp(String reason)
+      throws ReflectiveOperationException {
+    DesiredState restoring =
+        with(DesiredState.class, new Scene().desired(), Map.of("restores", true));
+    report(restoring, new Scene().observation());
+    assertThat(condition("Reconciling")).startsWith("True").contains("restoreFrom");
+    cluster.setStatus(
+        cluster
+            .getStatus()
+            .withConditions(
+                List.of(new Condition(now.toString(), "why", 1L, reason, "False", "Restored"))));
+    report(restoring, new Scene().observation());
+    assertThat(condition("Stalled")).startsWith("True " + reason);
+    report(new Scene());
+    assertThat(condition("UpToDate")).startsWith("True");
+  }
+
+  @Test
+  void healingIsNotInEffectWithoutTheRightToReadNodes() {
+    assertThat(new PlacedScene(new Scene(), 1, 2, 3).unreadable().condition("UpToDate"))
+        .contains("spec.healing has no effect");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "app.kubernetes.io/managed-by, Helm",
+    "argocd.argoproj.io/instance, a",
+    "kustomize.toolkit.fluxcd.io/name, a"
+  })
+  void aToolsClusterWarnsOnceIfItsStorageIsNotRetained(String label, String value) {
+    report(new Scene());
+    assertThat(events).isEmpty();
+    cluster.getMetadata().setLabels(Map.of(label, value));
+    report(new Scene(), new Scene());
+    assertThat(condition("StorageRetained")).startsWith("False").contains("spec.retainStorage");
+    assertThat(condition("UpToDate")).startsWith("True");
+    assertThat(events).hasSize(1);
+  }
+
+  @Test
+  void anUnschedulablePodNamesTheVoterOnTheNodeOfItsVolume() throws ReflectiveOperationException {
+    Scene scene =
+        new Scene()
+            .silentNode(1)
+            .outdated(1, new PodProblem(PodProblem.Kind.UNSCHEDULABLE, "no node"));
+    var volumes =
+        Map.of(
+            "claim-uid-0",
+            new ObservedVolume("anywhere", Set.of("a", "b"), false, ""),
+            "claim-uid-1",
+            new ObservedVolume("local", Set.of("a"), true, "a"));
+    var topology =
+        new ObservedTopology(
+            Optional.empty(),
+            Map.of("a", new KubernetesNode("a", Optional.empty(), true, now, false, true)),
+            Map.of("demo-0", "a"),
+            Map.of(),
+            volumes);
+    report(
+        scene.desired(),
+        with(Observation.class, scene.observation(), Map.of("topology", topology)));
+    assertThat(condition("Degraded")).contains("Delete the pod demo-0");
   }
 }

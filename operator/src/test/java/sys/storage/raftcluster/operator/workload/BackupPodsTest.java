@@ -15,8 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sys.storage.harness.model.Specs;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.api.RaftClusterStatus;
 
 class BackupPodsTest {
 
@@ -183,5 +185,15 @@ class BackupPodsTest {
   private static String cpuRequest(Pod pod) {
     Quantity cpu = pod.getSpec().getContainers().getFirst().getResources().getRequests().get("cpu");
     return cpu == null ? "none" : cpu.toString();
+  }
+
+  @Test
+  void theArchiveKeepsItsPodUntilAMemberIsReadyWithTheNewImage() {
+    RaftCluster cluster = cluster("demo", "");
+    cluster.setSpec(Specs.edited(cluster.getSpec(), Map.of("image", "typo")));
+    cluster.setStatus(YAML.unmarshal("image: node", RaftClusterStatus.class));
+    assertThat(
+            new BackupPods(cluster, cluster.getSpec().backup().destination()).toArchive().digest())
+        .isEqualTo(archive("").digest());
   }
 }

@@ -83,6 +83,13 @@ class ClusterChartTest {
           spec: {tls: null}      | /spec/podAnnotations/prometheus.io~1scheme          | "http"
           spec: {metricsPort: 2381} | /spec/podAnnotations/prometheus.io~1scheme       | "https"
           spec: {metricsPort: 2381, podAnnotations: {prometheus.io/port: "2381"}} | /spec/podAnnotations/prometheus.io~1scheme | "http"
+          spec: {tls: false} | /spec/tls | ''
+          spec: {healing: false} | /spec/healing | ''
+          spec: {resources: false} | /spec/resources | ''
+          spec: {env: false} | /spec/env | ''
+          spec: {podAnnotations: false} | /spec/podAnnotations | ''
+          spec: {backup: {retention: false}} | /spec/backup/retention | ''
+          spec: {resources: {limits: false}} | /spec/resources/limits | ''
           spec: {podAnnotations: null}               | /spec/podAnnotations            | ''
           spec: {replicaOf: null}                    | /spec/replicaOf                 | ''
           spec: {resources: null}                    | /spec/resources                 | ''
@@ -117,7 +124,7 @@ class ClusterChartTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"null", "{destination: {s3: {bucket: own}}}"})
+  @ValueSource(strings = {"null", "false", "{destination: {s3: {bucket: own}}}"})
   void thereIsNoClaimUnlessBackupsNeedIt(String backup) throws IOException {
     assertThat(render("spec: {backup: " + backup + "}").toString())
         .contains(CLUSTER)

@@ -46,8 +46,13 @@ class HelmChartTest {
   }
 
   @Test
+  void theTagIsTheChartsVersion() {
+    assertThat(template().call()).containsPattern("raft-operator:\\d+\\.\\d+");
+  }
+
+  @Test
   void theChartInstallsTheSameOperatorAsTheManifests() {
-    List<HasMetadata> chart = rendered(template());
+    List<HasMetadata> chart = rendered(template().set("image.tag", "latest"));
     assertThat(only(Deployment.class, chart).getSpec().getTemplate().getSpec())
         .usingRecursiveComparison()
         .ignoringFields("containers.env")

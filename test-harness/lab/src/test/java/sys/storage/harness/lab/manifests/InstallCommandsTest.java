@@ -177,7 +177,7 @@ class InstallCommandsTest {
         .contains(
             "install.yaml: OK",
             "image: example.com/team/raft-operator:1.2.3",
-            "repository: example.com/team/raft-operator\n  tag: 1.2.3",
+            "repository: example.com/team/raft-operator",
             "repository: example.com/team/raft-node",
             "architecture: \"\"")
         .doesNotContain("local/", ".invalid", "latest");

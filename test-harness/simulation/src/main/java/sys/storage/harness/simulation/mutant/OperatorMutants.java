@@ -46,7 +46,7 @@ final class OperatorMutants {
             "Each restart is one more voter down: one after the other, each after the one before is back.",
             killedBy("RestartsOneByOne"),
             operator("plan.QuorumArithmetic", new Returns("mayRestart", true)),
-            operator("plan.Situation", new Returns("quorumNeeds", false)),
+            operator("plan.MajorityGuard", new Returns("isNeeded", false)),
             operator("plan.RollingUpdate", new Returns("anotherIsOnItsWay", false))),
         mutant(
             "nodes take orders from an operator of the past",
