@@ -19,6 +19,7 @@ spec:
   interval: 1m
   timeout: 15m
   # A HelmRelease checks health only during a release. These checks also report a later outage.
+  # When you remove a release, remove its lines here too, or Flux waits for it.
   healthChecks:
     - {apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, name: raftcluster-operator, namespace: flux-system}
     - {apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, name: orders, namespace: flux-system}
