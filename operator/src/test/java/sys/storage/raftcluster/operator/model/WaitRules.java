@@ -53,11 +53,11 @@ final class WaitRules {
       circumstances = now;
       return;
     }
-    // Only voters that are still starting can excuse a longer outage.
+    // Only voters that are being stopped or are still starting can excuse a longer outage.
     Duration limit =
         world.pods.size() >= world.voters().size()
                 && operator.stopped.isEmpty()
-                && world.silent.isEmpty()
+                && world.silent.isEmpty() && world.pods.values().stream().noneMatch(pod -> pod.terminating)
             ? ELECTION
             : PLANNED_START;
     if (leaderlessSince.get().plus(limit).isBefore(world.now)) {
