@@ -32,6 +32,7 @@ final class ClassNamesTest {
           "TestAuthority",
           "TimeToLive",
           "AccessDenied",
+          "MemoryHigh",
           "MemoryMax");
 
   @Test

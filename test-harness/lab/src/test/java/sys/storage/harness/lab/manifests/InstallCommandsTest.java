@@ -66,10 +66,15 @@ class InstallCommandsTest {
         touch raft-node/server/src/main/image/jvm.options
         echo production >context
         """);
-    for (String step :
-        List.of("scripts/build", "scripts/base-image", "bin/start-cache", "bin/check-image")) {
+    for (String step : List.of("scripts/build", "bin/start-cache", "bin/check-image")) {
       script(step, "true");
     }
+    script(
+        "scripts/base-image",
+        """
+        echo '[{"Config":"config.json"}]' >manifest.json
+        echo '{"config":{}}' >config.json
+        tar -cf "$1" manifest.json config.json""");
     script("scripts/link-runtime", "mkdir -p \"$1\"; touch \"$1/release\"");
     script(
         "scripts/unpack-image",
