@@ -25,10 +25,12 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import sys.storage.raft.client.tls.UnusableFileException;
 import sys.storage.raft.core.InvariantViolation;
+import sys.storage.raft.node.backup.ArchiveFlags;
 import sys.storage.raft.node.backup.BackupCommands;
 import sys.storage.raft.node.command.EtcdMoveCommand;
 import sys.storage.raft.node.command.ExportCommand;
 import sys.storage.raft.node.command.HealthCommand;
+import sys.storage.raft.node.command.InspectionCommand;
 import sys.storage.raft.node.command.RecoverCommand;
 import sys.storage.raft.node.command.RestoreCommand;
 import sys.storage.raft.node.command.VotersCommand;
@@ -64,6 +66,7 @@ import sys.storage.raft.node.telemetry.LogSetup;
     footer = {
       "",
       "Backup commands: backup, archive, send-backup, try-backup, read-backup.",
+      "To see what fills the store, who changed it, and to undo that: usage, changes, rewind.",
       "To move in from a running etcd, use the command etcd.",
       "Each command accepts --help.",
       "RAFT_HEAP (256m) and RAFT_DIRECT_MEMORY (1g, for keys and values) set the memory.",
@@ -103,7 +106,8 @@ public final class Main implements Callable<Integer> {
 
   /** Matches an argument that names a subcommand, asks for their list, or names a file of more. */
   static final Pattern NEEDS_SUBCOMMANDS =
-      Pattern.compile("restore|export|voters|recover|health|etcd|--help.*|-V*h.*|@.*");
+      Pattern.compile(
+          "restore|export|voters|recover|health|etcd|usage|changes|rewind|--help.*|-V*h.*|@.*");
 
   @Spec private CommandSpec spec;
 
@@ -166,7 +170,9 @@ public final class Main implements Callable<Integer> {
     }
   }
 
-  /** Returns the program with its subcommands. It has {@code etcd} only if an argument names it. */
+  /**
+   * Returns the program with its subcommands. It has the large ones only if an argument names them.
+   */
   public static CommandLine commandLine(String... arguments) {
     var commandLine = new CommandLine(new Main());
     commandLine
@@ -178,6 +184,7 @@ public final class Main implements Callable<Integer> {
     if (List.of(arguments).contains("etcd")) {
       commandLine.addSubcommand(EtcdMoveCommand.class);
     }
+    InspectionCommand.addTo(commandLine, ArchiveFlags::new, arguments);
     return configured(commandLine);
   }
 

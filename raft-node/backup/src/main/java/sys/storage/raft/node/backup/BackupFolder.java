@@ -47,6 +47,15 @@ record BackupFolder(List<Manifest> backups, List<String> problems) {
     return damage.getMessage() + ". Delete this file and its .snapshot file";
   }
 
+  /** Returns the owner of a backup, or none if the name is only that of the folder. */
+  Owner ownerOf(String name) {
+    return backups.stream()
+        .filter(backup -> backup.name().equals(name))
+        .map(Manifest::owner)
+        .findFirst()
+        .orElse(Owner.NONE);
+  }
+
   /** The backups that an owner may use and delete, oldest first. */
   List<Manifest> ownedBy(Owner owner) {
     return backups.stream().filter(backup -> backup.owner().shares(owner)).toList();

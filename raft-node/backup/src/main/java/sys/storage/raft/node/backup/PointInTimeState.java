@@ -41,6 +41,8 @@ public final class PointInTimeState implements AutoCloseable {
   /** The time of the last replayed entry; empty while the state is still that of the backup. */
   private Optional<Instant> replayed = Optional.empty();
 
+  private boolean endsEarly;
+
   /** A standby's log contains whole snapshots of its primary, which do not fit on the heap. */
   private record Spools(Path directory) implements StandbyStorage {
     @Override
@@ -76,14 +78,9 @@ public final class PointInTimeState implements AutoCloseable {
       return load(store, moment, List.of(named(store, name)), directory);
     }
     BackupFolder folder = BackupFolder.read(store, BackupFolder.of(name));
-    Owner owner =
-        folder.backups().stream()
-            .filter(backup -> backup.name().equals(name))
-            .map(Manifest::owner)
-            .findFirst()
-            .orElse(Owner.NONE);
+
     List<Manifest> before =
-        folder.startingPoints(owner).stream().filter(moment::isReachedFrom).toList();
+        folder.startingPoints(folder.ownerOf(name)).stream().filter(moment::isReachedFrom).toList();
     if (before.isEmpty()) {
       throw new UnusableBackupException(
           "no backup in %s of %s was taken at or before %s%s"
@@ -218,6 +215,7 @@ public final class PointInTimeState implements AutoCloseable {
           "the archived log in %s ends at revision %d, as of %s, before %s"
               .formatted(store.describe(), state.revision(), time(), moment));
     }
+    endsEarly = true;
     warnings.add(
         completeUntil
             .map(
@@ -251,6 +249,11 @@ public final class PointInTimeState implements AutoCloseable {
             time().toString(),
             Optional.of(String.join("; ", warnings)).filter(text -> !text.isEmpty()))
         : RestoreReport.of(backup);
+  }
+
+  /** Whether the archive ends before the requested time, so that writes may be missing. */
+  boolean endsEarly() {
+    return endsEarly;
   }
 
   public KeyValueState state() {

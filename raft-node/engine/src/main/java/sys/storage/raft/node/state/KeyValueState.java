@@ -6,6 +6,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
@@ -38,6 +40,7 @@ import sys.storage.raft.node.state.history.History;
 import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.HistoryPins;
 import sys.storage.raft.node.state.history.HistoryRetention;
+import sys.storage.raft.node.state.history.Timeline;
 import sys.storage.raft.node.state.keyspace.Keyspace;
 import sys.storage.raft.node.state.keyspace.LeaseJournal;
 import sys.storage.raft.node.state.keyspace.Leases;
@@ -80,6 +83,9 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
   private Keyspace keyspace;
 
   private SnapshotMetadata applied = SnapshotMetadata.NONE;
+
+  /** Guarded by the lock. Absent until {@link #startTimeline}. */
+  private Timeline.@Nullable Recorder times;
 
   private volatile Summary summary;
 
@@ -174,8 +180,13 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
     SnapshotMetadata next = applied.after(entry);
     try {
       byte[] reply = executor.execute(entry);
+      Keyspace before = keyspace;
       applied = next;
       publish();
+      if (times != null) {
+        times = keyspace == before ? times : times.restartedAt(keyspace.revision());
+        times.applied(entry, keyspace.revision(), keyspace.oldestRevision());
+      }
       return reply;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -225,6 +236,7 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
       executor.restore(snapshot.body());
       applied = snapshot.metadata();
       publish();
+      times = times == null ? null : times.restartedAt(keyspace.revision());
     } finally {
       lock.unlockWrite();
     }
@@ -534,6 +546,26 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
   @Override
   public ChangeSubscriptions.Subscription subscribe(Runnable wake) {
     return subscriptions.add(wake);
+  }
+
+  @Override
+  public List<KeyRange> watchedRanges() {
+    return subscriptions.ranges();
+  }
+
+  /** Dates the revisions from now on. A member must have caught up, or it would date old writes. */
+  public void startTimeline(InstantSource clock) {
+    lock.lockWrite();
+    try {
+      times = new Timeline.Recorder(clock, keyspace.revision());
+    } finally {
+      lock.unlockWrite();
+    }
+  }
+
+  @Override
+  public Optional<Timeline> timeline() {
+    return read(() -> Optional.ofNullable(times).map(Timeline.Recorder::timeline));
   }
 
   @Override

@@ -78,7 +78,9 @@ public final class ApiPort implements Drainable, AutoCloseable {
             readReplica ? Optional.of(new ReadReplicaSyncCheck(store)) : Optional.empty());
     var router = new LeaderRouter(node, state, addresses, relay, store, new BlockingStore(store));
     watch = new WatchRoute(router, account);
-    page = new WebPageRoutes(member, new ClusterFeed(member, node.self(), addresses, calls));
+    page =
+        new WebPageRoutes(
+            member, new ClusterFeed(member, node.self(), addresses, calls), context.usage());
     RequestMetrics.watches(metrics.registry(), "http", watch::open);
     var streams = new StreamMetrics(metrics.registry());
 

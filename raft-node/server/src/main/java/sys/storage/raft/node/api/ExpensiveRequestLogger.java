@@ -48,6 +48,12 @@ final class ExpensiveRequestLogger implements RequestLog {
 
   @Override
   public void log(Request request, Response response) {
+    if (log.requests().isCounting() && isForKeys(String.valueOf(request.getHttpURI().getPath()))) {
+      log.requests()
+          .add(
+              request.getConnectionMetaData().getRemoteSocketAddress(),
+              Objects.toString(request.getAttribute(ClientLog.USER), ""));
+    }
     var cost =
         new RequestCost(
             NanoTime.since(request.getHeadersNanoTime()),

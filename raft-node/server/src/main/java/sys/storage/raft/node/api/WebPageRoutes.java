@@ -13,12 +13,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.HeadAsGetHandler;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.RequestAuth;
 import sys.storage.raft.node.http.RequestParser;
+import sys.storage.raft.node.inspection.KeyText;
 import sys.storage.raft.node.jetty.SpooledResponse;
 import sys.storage.raft.node.page.ClusterFeed;
 import sys.storage.raft.node.page.ClusterObservation;
@@ -27,6 +29,8 @@ import sys.storage.raft.node.page.MemberFeed;
 import sys.storage.raft.node.page.MemberObservation;
 import sys.storage.raft.node.page.WebPage;
 import sys.storage.raft.node.problem.ProblemException;
+import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.usage.UsageSurvey;
 
 /**
  * Serves the cluster's web page. {@code GET /} returns the page to clients that accept HTML. {@code
@@ -54,6 +58,7 @@ final class WebPageRoutes {
 
   private final MemberFeed member;
   private final ClusterFeed cluster;
+  private final UsageSurvey usage;
   private final ClientQuota quota = ClientQuota.ofWatches("api", MAX_STREAMS);
   private volatile boolean closed;
 
@@ -63,11 +68,12 @@ final class WebPageRoutes {
         WebPage.of(
             "Raft cluster",
             WebPage.resources(WebPage.class, "begin.html"),
-            WebPage.resources(WebPage.class, "end.html"),
-            WebPage.resources(WebPage.class, "member.js"));
+            WebPage.resources(WebPage.class, "end.html", "usage.html"),
+            WebPage.resources(WebPage.class, "member.js", "usage.js"));
   }
 
-  WebPageRoutes(MemberFeed member, ClusterFeed cluster) {
+  WebPageRoutes(MemberFeed member, ClusterFeed cluster, UsageSurvey usage) {
+    this.usage = usage;
     this.member = member;
     this.cluster = cluster;
   }
@@ -75,6 +81,7 @@ final class WebPageRoutes {
   void addTo(RoutesConfig routes) {
     routes.get(HttpRoute.PAGE.path(), WebPageRoutes::page);
     routes.get(HttpRoute.EVENTS.path(), this::events);
+    routes.get(HttpRoute.USAGE.path(), this::usage);
   }
 
   /** Ends all streams within a few seconds. */
@@ -95,6 +102,23 @@ final class WebPageRoutes {
     }
     PageHolder.PAGE.headers().forEach(ctx::header);
     ctx.html(PageHolder.PAGE.html());
+  }
+
+  private void usage(Context ctx) throws IOException, InterruptedException {
+    RequestAuth.of(ctx).requireRoot(ctx);
+    RequestParser.checkParameters(ctx, "prefix");
+    try {
+      ByteString prefix = KeyText.parse(RequestParser.parameter(ctx, "prefix").orElse(""));
+      ctx.header("Cache-Control", "no-store")
+          .contentType("application/json")
+          .result(
+              Json.MAPPER.writeValueAsBytes(
+                  usage.report(prefix, UsageSurvey.USUAL_ROWS, UsageSurvey.USUAL_SAMPLE)));
+    } catch (IllegalArgumentException e) {
+      throw ProblemException.badRequest(String.valueOf(e.getMessage()));
+    } catch (EtcdFailure _) {
+      throw ProblemException.compacted("too much was written during the count: try again");
+    }
   }
 
   private void events(Context ctx) {

@@ -32,6 +32,7 @@ public final class ClientLog {
   private final Kind large;
   private final Kind refused;
   private final Kind failedLogin;
+  private final RequestCounts requests;
 
   public ClientLog() {
     this(System::nanoTime);
@@ -41,7 +42,12 @@ public final class ClientLog {
     slow = new Kind("slow request", new LineLimiter(clock));
     large = new Kind("large request", new LineLimiter(clock));
     refused = new Kind("refused request", new LineLimiter(clock));
+    requests = new RequestCounts(clock);
     failedLogin = new Kind("failed login", new LineLimiter(clock));
+  }
+
+  public RequestCounts requests() {
+    return requests;
   }
 
   /**

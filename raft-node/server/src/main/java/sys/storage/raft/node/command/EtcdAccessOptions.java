@@ -17,7 +17,10 @@ import sys.storage.raft.client.Login;
 import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.node.tls.StandbyClientTls;
 
-/** The arguments with which the members reach an etcd. They have the names that etcdctl uses. */
+/**
+ * The arguments for reaching the API of an etcd or of this store. They have the names that etcdctl
+ * uses.
+ */
 final class EtcdAccessOptions {
   private static final String PASSWORD_VARIABLE = "ETCDCTL_PASSWORD";
 
@@ -28,19 +31,19 @@ final class EtcdAccessOptions {
       names = "--endpoints",
       split = ",",
       paramLabel = "URL",
-      description = "etcd's client URLs, as the members reach them.")
+      description = "The client URLs of the etcd API. For a move, they must work from the members.")
   private List<String> endpoints = List.of();
 
   @Option(
       names = "--cacert",
       paramLabel = "FILE",
-      description = "The CA of etcd's certificates, as a file or as PEM text.")
+      description = "The CA of the servers' certificates, as a file or as PEM text.")
   private Optional<String> authority = Optional.empty();
 
   @Option(
       names = "--cert",
       paramLabel = "FILE",
-      description = "A client certificate for etcd, as a file or as PEM text.")
+      description = "A client certificate, as a file or as PEM text.")
   private Optional<String> certificate = Optional.empty();
 
   @Option(
@@ -53,7 +56,7 @@ final class EtcdAccessOptions {
       names = "--user",
       paramLabel = "NAME[:PASSWORD]",
       description =
-          "A user of etcd with the role root. If no flag gives the password, it comes from "
+          "A user with the role root. If no flag gives the password, it comes from "
               + PASSWORD_VARIABLE
               + " or a prompt.")
   private Optional<String> user = Optional.empty();
@@ -75,11 +78,29 @@ final class EtcdAccessOptions {
 
   /** Returns empty if none of the flags is given. */
   Optional<PrimaryAccess> ifGiven() {
-    boolean given =
-        !endpoints.isEmpty()
-            || Stream.of(authority, certificate, key, user, passwordFile, password)
-                .anyMatch(Optional::isPresent);
-    return given ? Optional.of(access()) : Optional.empty();
+    return isGiven() ? Optional.of(access()) : Optional.empty();
+  }
+
+  private boolean isGiven() {
+    return !endpoints.isEmpty()
+        || Stream.of(authority, certificate, key, user, passwordFile, password)
+            .anyMatch(Optional::isPresent);
+  }
+
+  /** Completes the flags as etcdctl does: from its variables, and with its default endpoint. */
+  PrimaryAccess accessAsEtcdctl() {
+    if (endpoints.isEmpty()) {
+      endpoints = List.of(variable("ENDPOINTS").orElse("127.0.0.1:2379").split(","));
+    }
+    authority = authority.or(() -> variable("CACERT"));
+    certificate = certificate.or(() -> variable("CERT"));
+    key = key.or(() -> variable("KEY"));
+    user = user.or(() -> variable("USER"));
+    return access();
+  }
+
+  private static Optional<String> variable(String name) {
+    return Optional.ofNullable(System.getenv("ETCDCTL_" + name)).filter(it -> !it.isEmpty());
   }
 
   PrimaryAccess access() {

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import sys.storage.raft.etcd.api.AuthGrpc;
 import sys.storage.raft.etcd.api.ElectionGrpc;
+import sys.storage.raft.etcd.api.InspectionGrpc;
 import sys.storage.raft.etcd.api.LockGrpc;
 import sys.storage.raft.node.rpc.ApiMethod;
 import sys.storage.raft.node.telemetry.RequestMetrics;
@@ -34,12 +35,13 @@ import sys.storage.raft.node.telemetry.RequestMetrics;
 final class CallMetrics extends ServerStreamTracer.Factory {
 
   /**
-   * These calls wait for other clients or for bcrypt. Their durations would raise etcd's alert on
-   * slow requests in a healthy cluster.
+   * These calls wait for other clients, for bcrypt or for a sample of the requests. Their durations
+   * would raise etcd's alert on slow requests in a healthy cluster.
    */
   private static final Set<MethodDescriptor<?, ?>> UNTIMED =
       Set.of(
           LockGrpc.getLockMethod(),
+          InspectionGrpc.getUsageMethod(),
           ElectionGrpc.getCampaignMethod(),
           AuthGrpc.getAuthenticateMethod());
 

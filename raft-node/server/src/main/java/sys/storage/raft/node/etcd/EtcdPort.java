@@ -122,6 +122,7 @@ public final class EtcdPort implements Drainable, AutoCloseable {
                 new AuthService(state, commands, queries, authenticator, context.passwords()),
                 new LockService(queue, queueKeys),
                 new ElectionService(state, queue, queueKeys, authenticator),
+                new InspectionService(state, store, context.usage()),
                 new HealthStatusManager().getHealthService(),
                 ProtoReflectionServiceV1.newInstance())
             .map(

@@ -28,7 +28,7 @@ final class EtcdConnection implements AutoCloseable {
 
   private static final RangeRequest ONE_KEY =
       RangeRequest.newBuilder().setKey(ZERO).setCountOnly(true).build();
-  private static final Metadata.Key<String> TOKEN = key("token");
+  static final Metadata.Key<String> TOKEN = key("token");
 
   /** Makes a member without a leader fail a call at once, and end its streams. */
   private static final Metadata.Key<String> HAS_LEADER = key("hasleader");

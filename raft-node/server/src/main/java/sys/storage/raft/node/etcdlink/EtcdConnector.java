@@ -45,6 +45,10 @@ final class EtcdConnector {
    * @throws IllegalArgumentException if the URL is not one of HTTP or HTTPS
    */
   EtcdConnection connect(String url) {
+    return new EtcdConnection(url, channel(url), this);
+  }
+
+  ManagedChannel channel(String url) {
     URI uri = URI.create(url);
     boolean secure = "https".equals(uri.getScheme());
     if (uri.getHost() == null || !(secure || "http".equals(uri.getScheme()))) {
@@ -66,7 +70,7 @@ final class EtcdConnector {
         (secure ? builder.sslContext(GrpcTls.of(tls)) : builder.usePlaintext()).build();
     open.removeIf(ManagedChannel::isShutdown);
     open.add(channel);
-    return new EtcdConnection(url, channel, this);
+    return channel;
   }
 
   SSLContext tls() {

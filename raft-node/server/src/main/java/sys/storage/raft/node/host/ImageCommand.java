@@ -6,12 +6,14 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Interprets the image's {@code /usr/bin/raft-node}, in place of a shell. It runs the last line of
- * that file with the caller's arguments. Only {@code raft-node health} runs in this small JVM.
+ * that file with the caller's arguments. Only {@code health} and {@code idle} run in this small
+ * JVM.
  */
 public final class ImageCommand {
   private ImageCommand() {}
@@ -19,7 +21,12 @@ public final class ImageCommand {
   /**
    * @param arguments the path of the file, and then the caller's arguments
    */
-  public static void main(String[] arguments) throws IOException {
+  public static void main(String[] arguments) throws IOException, InterruptedException {
+    if (arguments.length == 2 && arguments[1].equals("idle")) {
+      // kubectl raft runs its command in such a pod, which must end even if the plugin is killed.
+      Thread.sleep(Duration.ofHours(6));
+      return;
+    }
     if (arguments.length == 2 && arguments[1].equals("health")) {
       // Docker gives a health check the container's variables, but not its flags.
       List<String> member = Relaunch.commandLine("1");

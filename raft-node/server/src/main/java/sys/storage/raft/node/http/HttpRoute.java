@@ -22,6 +22,8 @@ public enum HttpRoute {
   PAGE("/", Trait.ABOUT_THE_NODE, Trait.WITHOUT_USER),
   /** The event stream behind the web page. It omits the keys that the user may not read. */
   EVENTS("/events", Trait.STAYS, Trait.ABOUT_THE_NODE, Trait.WITHOUT_USER),
+  /** The usage report of the web page, which takes at least a second. */
+  USAGE("/usage", Trait.STAYS, Trait.ABOUT_THE_NODE),
   HEALTH("/health", Trait.HEALTH_CHECK, Trait.ABOUT_THE_NODE, Trait.WITHOUT_USER),
   LIVE("/health/live", Trait.HEALTH_CHECK, Trait.ABOUT_THE_NODE, Trait.WITHOUT_USER),
   READY("/health/ready", Trait.HEALTH_CHECK, Trait.ABOUT_THE_NODE, Trait.WITHOUT_USER),

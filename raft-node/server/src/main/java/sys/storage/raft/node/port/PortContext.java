@@ -11,6 +11,7 @@ import sys.storage.raft.node.state.auth.Tokens;
 import sys.storage.raft.node.telemetry.NodeMetrics;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.transport.PeerAddresses;
+import sys.storage.raft.node.usage.UsageSurvey;
 
 /**
  * The parts of a member that its HTTP, etcd and admin ports use.
@@ -26,6 +27,7 @@ public record PortContext(
     Passwords passwords,
     Tokens tokens,
     ClientLog clientLog,
+    UsageSurvey usage,
     Optional<NodeTls> tls,
     NodeMetrics metrics,
     MemoryAccount account,

@@ -34,6 +34,7 @@ final class BackgroundWork implements AutoCloseable {
     PeerAdminClient reports = engine.reports;
     alarms = new ClusterAlarms(node, reports, split);
     catchUp = CatchUp.start(engine.store, options.core().electionTimeoutNanos());
+    catchUp.gate().whenOpen(engine::startTimeline);
     engine.standby.start();
     engine.levels.start();
     checks =

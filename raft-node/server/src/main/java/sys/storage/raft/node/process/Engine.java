@@ -3,6 +3,7 @@ package sys.storage.raft.node.process;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -191,6 +192,10 @@ final class Engine implements AutoCloseable {
     metrics.watch(violations);
     metrics.watchArchive(archive::archivedUntilSeconds);
     faults.ifPresent(metrics::watch);
+  }
+
+  void startTimeline() {
+    state.startTimeline(InstantSource.system());
   }
 
   ReadableState state() {

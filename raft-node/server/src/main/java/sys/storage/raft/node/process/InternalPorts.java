@@ -16,6 +16,7 @@ import sys.storage.raft.node.login.TokenExchange;
 import sys.storage.raft.node.port.PortContext;
 import sys.storage.raft.node.settings.NodeSettings;
 import sys.storage.raft.node.transport.PeerSecretRequirement;
+import sys.storage.raft.node.usage.MemberActivity;
 
 /** The ports for the other members and for administrators. */
 record InternalPorts(HttpPort peer, AdminPort admin, PeerSecretRequirement peerSecret)
@@ -55,9 +56,14 @@ record InternalPorts(HttpPort peer, AdminPort admin, PeerSecretRequirement peerS
                             engine.send,
                             () -> engine.directory.disk().syncDirectory(engine.directory.root())))),
             Map.of(
-                AdvertisedUrls.PATH, engine.addresses::own,
-                ClockProbe.PATH, engine.clocks::report,
-                TokenExchange.PATH, engine.tokenUses::report),
+                AdvertisedUrls.PATH,
+                engine.addresses::own,
+                MemberActivity.PATH,
+                context.usage()::activity,
+                ClockProbe.PATH,
+                engine.clocks::report,
+                TokenExchange.PATH,
+                engine.tokenUses::report),
             settings.adminPort);
     return new InternalPorts(peer, admin, engine.peerSecret);
   }

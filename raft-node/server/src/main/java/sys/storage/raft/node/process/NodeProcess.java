@@ -26,6 +26,7 @@ import sys.storage.raft.node.settings.NodeSettings;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.transport.PeerAddresses;
 import sys.storage.raft.node.transport.PeerTransport;
+import sys.storage.raft.node.usage.UsageSurvey;
 
 /**
  * A member's process. Its parts start in this order, and each uses only those before it: {@link
@@ -130,6 +131,7 @@ public final class NodeProcess implements AutoCloseable {
             new Passwords(clientLog, engine.metrics.registry()),
             engine.tokens,
             clientLog,
+            new UsageSurvey(engine.state(), engine.store, clientLog.requests(), engine.reports),
             credentials.tls(),
             engine.metrics,
             engine.account,

@@ -45,6 +45,9 @@ final class CallLogEntry {
    * @param longLived whether the call may take any time without being slow
    */
   void write(ClientLog log, SocketAddress client, Status status, boolean longLived) {
+    if (log.requests().isCounting()) {
+      log.requests().add(client, user);
+    }
     Optional<String> refusal = TooManyRequests.reasonOf(status);
     if (refusal.isPresent()) {
       log.refused(client, refusal.get(), () -> describe(status));

@@ -452,6 +452,9 @@ final class StreamConnection {
         new RequestCost(
             System.nanoTime() - asked.sinceNanos(), asked.bytes(), reply.payload().length);
     metrics.answered(asked.method(), reply.status(), cost.nanos());
+    if (clientLog.requests().isCounting()) {
+      clientLog.requests().add(clientAddress, user.name());
+    }
     if (cost.isSlowOrLarge()) {
       clientLog.expensive(clientAddress, cost, () -> describe(asked, reply));
     }

@@ -52,6 +52,8 @@ final class HttpCalls {
                           "?limit=x")
                       .map(query -> get(path + query)))
               .toList();
+      // The rates in a valid report differ from call to call.
+      case USAGE -> List.of(get(path + "?unknown=x"));
       case NO_KEY -> List.of(get(path), call("PUT", path, "", VALUES.getFirst()));
       case WATCH -> List.of(get(path + "?from=1"), get(path + "?from=x"));
       // By design, only a leader accepts a valid action on this route.

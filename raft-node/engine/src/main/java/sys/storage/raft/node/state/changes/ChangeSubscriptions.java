@@ -2,6 +2,7 @@ package sys.storage.raft.node.state.changes;
 
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.history.History;
@@ -61,6 +62,10 @@ public final class ChangeSubscriptions {
     }
     undispatched = keyspace.revision() + 1;
     keepUndispatched();
+  }
+
+  public synchronized List<KeyRange> ranges() {
+    return all.stream().flatMap(it -> it.ranges.stream()).map(RangeIndex.Node::range).toList();
   }
 
   private void keepUndispatched() {

@@ -48,6 +48,10 @@ public final class RangeIndex<T> {
       this.greatestEnd = range.to();
     }
 
+    KeyRange range() {
+      return range;
+    }
+
     private boolean precedes(Node<T> other) {
       int order = STARTS.compare(range.from(), other.range.from());
       return order == 0 ? number < other.number : order < 0;

@@ -115,6 +115,11 @@ public final class EtcdCommand {
     return command.get(command.position() + 1) == Kind.LEASE_GRANT.number;
   }
 
+  /** Whether an etcd API command ends a lease, for a client or because its time is up. */
+  public static boolean isLeaseRevoke(ByteBuffer command) {
+    return command.get(command.position() + 1) == Kind.LEASE_REVOKE.number;
+  }
+
   /** Whether a reply has a response, and not a refusal. */
   public static boolean isDone(byte[] reply) {
     return reply[0] == DONE;

@@ -1,11 +1,16 @@
 package sys.storage.raft.node.state.read;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import sys.storage.raft.node.state.changes.ChangePosition;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.history.History;
 import sys.storage.raft.node.state.history.HistoryPins;
 import sys.storage.raft.node.state.keyspace.ContentHash;
 import sys.storage.raft.node.state.keyspace.Keyspace;
@@ -50,6 +55,41 @@ public final class PinnedRevision implements RangeSource, AutoCloseable {
   @Override
   public KeyValue get(Key key) throws EtcdFailure {
     return reading(true, keyspace -> keyspace.get(key, revision).orElseThrow());
+  }
+
+  /** A change in the history, and the memory that it takes there. */
+  public record Footprint(Key key, long revision, long bytes) {}
+
+  /** Reports the changes up to this revision, except those that are compacted meanwhile. */
+  public void forEachChange(Consumer<Footprint> visit) throws EtcdFailure {
+    var slice = new ArrayList<Footprint>();
+    ChangePosition next = ChangePosition.startOf(0);
+    while (next.revision() <= revision) {
+      ChangePosition from = next;
+      next = reading(true, keyspace -> readChanges(keyspace, from, slice));
+      slice.forEach(visit);
+      slice.clear();
+    }
+  }
+
+  private ChangePosition readChanges(
+      Keyspace keyspace, ChangePosition from, List<Footprint> slice) {
+    History history = keyspace.history();
+    long first = keyspace.compactor().firstWatched();
+    long position =
+        from.revision() < first
+            ? history.startOf(first)
+            : history.startOf(from.revision()) + from.offset();
+    for (long end = history.startOf(revision + 1); position < end; ) {
+      long changed = history.revisionAt(position);
+      if (slice.size() == History.SLICE_CHANGES) {
+        return new ChangePosition(changed, position - history.startOf(changed));
+      }
+      long after = history.after(position);
+      slice.add(new Footprint(history.keyAt(position), changed, after - position));
+      position = after;
+    }
+    return ChangePosition.startOf(revision + 1);
   }
 
   /** Computes what {@link Keyspace#keysHash} was at this revision. */

@@ -1,5 +1,7 @@
 package sys.storage.raft.node.state.read;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import sys.storage.raft.node.state.changes.ChangePosition;
 import sys.storage.raft.node.state.changes.ChangeReader;
@@ -7,6 +9,7 @@ import sys.storage.raft.node.state.changes.ChangeSubscriptions;
 import sys.storage.raft.node.state.changes.ChangesResult;
 import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.history.HistoryPins;
+import sys.storage.raft.node.state.history.Timeline;
 import sys.storage.raft.node.state.settings.SkippedRevisions;
 
 /**
@@ -42,4 +45,10 @@ public interface ReadableChanges {
    * Returns the last {@linkplain SkippedRevisions skipped revision}, if the history begins there.
    */
   OptionalLong lastSkipped();
+
+  /** The range of each open watch of this member. */
+  List<KeyRange> watchedRanges();
+
+  /** The times of the recent revisions. Only a member that serves clients has them. */
+  Optional<Timeline> timeline();
 }

@@ -1,0 +1,26 @@
+package sys.storage.raft.node.inspection;
+
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import sys.storage.raft.etcd.api.ChangesRequest;
+import sys.storage.raft.etcd.api.KeyChange;
+
+/** Selects the changes of a prefix after one moment, and up to another. */
+public record ChangeQuery(ByteString prefix, boolean values, Moment after, Moment until) {
+
+  /** Receives the changes in the order of their revisions. */
+  public interface Listener {
+    void change(KeyChange change) throws IOException;
+
+    /** Receives a sentence on what the list covers, or what it lacks. */
+    void note(String text);
+  }
+
+  public ChangesRequest from(long revision) {
+    return ChangesRequest.newBuilder()
+        .setPrefix(prefix)
+        .setValues(values)
+        .setRevision(revision)
+        .build();
+  }
+}

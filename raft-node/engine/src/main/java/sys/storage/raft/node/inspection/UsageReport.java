@@ -1,0 +1,39 @@
+package sys.storage.raft.node.inspection;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import java.util.List;
+
+/**
+ * What fills a store and who uses it. This is the JSON of {@code raft-node usage}. Names are {@link
+ * KeyText}.
+ *
+ * @param revision the revision that was counted, in etcd's numbering
+ * @param rows the largest groups by bytes and history, the largest first
+ * @param rest the remainder of the total
+ * @param notes what the report lacks
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record UsageReport(
+    long revision, List<Row> rows, Row rest, Row total, List<Client> clients, List<String> notes) {
+
+  /**
+   * The sums of one group of keys.
+   *
+   * @param directory false if the name is one key
+   * @param bytes the lengths of the keys and their values
+   * @param watches those whose range begins in the group
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Row(
+      String name,
+      boolean directory,
+      long keys,
+      long bytes,
+      long historyBytes,
+      double writesPerSecond,
+      long watches) {}
+
+  /** The requests of one user from one address, for any keys. The user may be empty. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Client(String user, String address, double requestsPerSecond) {}
+}

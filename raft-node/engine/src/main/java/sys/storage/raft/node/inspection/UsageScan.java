@@ -1,0 +1,171 @@
+package sys.storage.raft.node.inspection;
+
+import com.google.protobuf.ByteString;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import sys.storage.raft.node.inspection.Grouping.Group;
+import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyRange;
+import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
+import sys.storage.raft.node.state.history.Timeline;
+import sys.storage.raft.node.state.keyspace.Keyspace;
+import sys.storage.raft.node.state.read.PinnedRevision;
+import sys.storage.raft.node.state.read.ReadableState;
+
+/**
+ * Adds up the keys and the history below a prefix, in a fixed amount of memory. If there are too
+ * many groups, a first pass finds the largest, and a second pass counts those exactly. Not
+ * thread-safe.
+ */
+public final class UsageScan {
+  public static final int MAX_ROWS = 200;
+  private static final int MAX_GROUPS = 1024;
+  private static final long RATE_MILLIS = 10_000;
+
+  private static final Comparator<Sums> LARGEST_FIRST =
+      Comparator.comparingLong((Sums it) -> -(it.bytes + it.historyBytes))
+          .thenComparing(it -> it.group.name(), ByteString.unsignedLexicographicalComparator());
+
+  private final Grouping grouping;
+  private final long revision;
+  private final Map<Group, Sums> groups = new HashMap<>();
+  private final Sums rest = new Sums(new Group(ByteString.EMPTY, false));
+  private final long rateAfter;
+  private final double rateSeconds;
+  private boolean overflowed;
+  private boolean groupsAreFixed;
+
+  /** Neighbouring keys usually share their directory, which saves the lookup. */
+  private Sums last = rest;
+
+  private static final class Sums {
+    private final Group group;
+    private long keys;
+    private long bytes;
+    private long historyBytes;
+    private long writes;
+    private long watches;
+
+    private Sums(Group group) {
+      this.group = group;
+    }
+
+    private void add(Sums other) {
+      keys += other.keys;
+      bytes += other.bytes;
+      historyBytes += other.historyBytes;
+      writes += other.writes;
+      watches += other.watches;
+    }
+  }
+
+  /** Counts the newest revision. Holds the state's lock only for one slice at a time. */
+  public UsageScan(ReadableState state, ByteString prefix, int rows, Instant now)
+      throws EtcdFailure {
+    try (PinnedRevision pinned = EtcdRangeReader.found(state.pin(OptionalLong.empty()))) {
+      revision = pinned.revision();
+      grouping = Grouping.below(prefix, pinned);
+      Optional<Timeline> times = state.timeline();
+      long since =
+          Math.max(
+              now.toEpochMilli() - RATE_MILLIS,
+              times.map(it -> it.reachedAt(state.firstWatched() - 1)).orElse(0L));
+      rateAfter = times.isPresent() ? times.get().revisionAt(since).orElseThrow() : revision;
+      rateSeconds = Math.max(1, now.toEpochMilli() - since) / 1e3;
+      count(pinned);
+      List<Sums> dropped = keepLargest(rows);
+      groupsAreFixed = true;
+      if (overflowed) {
+        groups.replaceAll((group, _) -> new Sums(group));
+        count(pinned);
+      } else {
+        dropped.forEach(rest::add);
+      }
+    }
+  }
+
+  private void count(PinnedRevision pinned) throws EtcdFailure {
+    KeyRange range = Pages.range(grouping.prefix());
+    pinned.forEachChange(
+        change -> {
+          if (range.contains(change.key())) {
+            Sums sums = sumsOf(Pages.bytes(change.key()));
+            sums.historyBytes += change.bytes();
+            sums.writes += change.revision() > rateAfter ? 1 : 0;
+          }
+        });
+    Optional<Key> after = Optional.empty();
+    do {
+      Keyspace.Slice slice = pinned.read(range, after);
+      for (KeyValue version : slice.items()) {
+        Sums sums = sumsOf(Pages.bytes(version.key()));
+        sums.keys++;
+        sums.bytes += version.key().bytes().length + version.value().bytes().length;
+      }
+      after = slice.resumeAfter();
+    } while (after.isPresent());
+  }
+
+  private Sums sumsOf(ByteString key) {
+    if (last.group.directory() && key.startsWith(last.group.name())) {
+      return last;
+    }
+    if (groups.size() == MAX_GROUPS) {
+      overflowed = true;
+      var _ = keepLargest(MAX_ROWS);
+    }
+    Group group = grouping.of(key);
+    last =
+        groupsAreFixed
+            ? groups.getOrDefault(group, rest)
+            : groups.computeIfAbsent(group, Sums::new);
+    return last;
+  }
+
+  /** Returns the groups that were dropped. */
+  private List<Sums> keepLargest(int count) {
+    List<Sums> dropped = groups.values().stream().sorted(LARGEST_FIRST).skip(count).toList();
+    dropped.forEach(sums -> groups.remove(sums.group));
+    last = rest;
+    return dropped;
+  }
+
+  /** Adds watches whose range begins at a key. */
+  public void addWatches(ByteString start, long count) {
+    if (start.startsWith(grouping.prefix())) {
+      sumsOf(start).watches += count;
+    }
+  }
+
+  public UsageReport report(List<UsageReport.Client> clients, List<String> notes) {
+    var total = new Sums(new Group(grouping.prefix(), true));
+    groups.values().forEach(total::add);
+    total.add(rest);
+    return new UsageReport(
+        EtcdRevisions.toEtcd(revision),
+        groups.values().stream().sorted(LARGEST_FIRST).map(this::row).toList(),
+        row(rest),
+        row(total),
+        clients,
+        notes);
+  }
+
+  private UsageReport.Row row(Sums sums) {
+    return new UsageReport.Row(
+        KeyText.of(sums.group.name()),
+        sums.group.directory(),
+        sums.keys,
+        sums.bytes,
+        sums.historyBytes,
+        sums.writes / rateSeconds,
+        sums.watches);
+  }
+}

@@ -1,0 +1,146 @@
+package sys.storage.raft.node.usage;
+
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import sys.storage.raft.client.Problem;
+import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raft.node.admin.PeerReports;
+import sys.storage.raft.node.clientlog.RequestCounts;
+import sys.storage.raft.node.inspection.KeyText;
+import sys.storage.raft.node.inspection.UsageReport;
+import sys.storage.raft.node.inspection.UsageScan;
+import sys.storage.raft.node.member.NodeBusyException;
+import sys.storage.raft.node.member.RetryableRefusal;
+import sys.storage.raft.node.problem.ProblemException;
+import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.store.Store;
+
+/**
+ * Combines a scan of this member's state with the watches and requests of all members. Thread-safe.
+ */
+public final class UsageSurvey {
+  public static final int USUAL_ROWS = 20;
+  public static final Duration USUAL_SAMPLE = Duration.ofSeconds(1);
+
+  /** Bounds the heap of the scans, which no memory account covers. */
+  private final Semaphore turns = new Semaphore(2);
+
+  private final ReadableState state;
+  private final Store store;
+  private final RequestCounts requests;
+  private final PeerReports peers;
+
+  public UsageSurvey(ReadableState state, Store store, RequestCounts requests, PeerReports peers) {
+    this.state = state;
+    this.store = store;
+    this.requests = requests;
+    this.peers = peers;
+  }
+
+  public MemberActivity activity() {
+    return MemberActivity.of(requests, state.watchedRanges());
+  }
+
+  /**
+   * Blocks for the scan, and at least for the time in which it samples the requests.
+   *
+   * @throws NodeBusyException if other reports are being made
+   */
+  public UsageReport report(ByteString prefix, int rows, Duration sample)
+      throws EtcdFailure, InterruptedException {
+    if (store.node().view().isEmpty()) {
+      throw ProblemException.conflict(
+          Problem.BLANK_NODE, "this member belongs to no cluster yet: ask another one");
+    }
+    if (!turns.tryAcquire()) {
+      throw new NodeBusyException(
+          RetryableRefusal.Why.OVERLOADED,
+          "this member is making other usage reports: try again in a moment");
+    }
+    try {
+      return survey(prefix, rows, sample);
+    } finally {
+      turns.release();
+    }
+  }
+
+  private UsageReport survey(ByteString prefix, int rows, Duration sample)
+      throws EtcdFailure, InterruptedException {
+    var notes = new ArrayList<String>();
+    if (!store.isCurrent()) {
+      notes.add(
+          store.node().self().name() + " lags or has no leader, so recent writes may be missing.");
+    }
+    Map<MemberId, MemberActivity> before =
+        ask(store.node().view().orElseThrow().status().configuration().members(), notes);
+    long end = System.nanoTime() + sample.toNanos();
+    var scan = new UsageScan(state, prefix, rows, Instant.now());
+    TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
+    var rates = new HashMap<RequestCounts.Source, Double>();
+    ask(before.keySet(), notes)
+        .forEach(
+            (member, after) -> {
+              after
+                  .watches()
+                  .forEach((start, count) -> scan.addWatches(KeyText.parse(start), count));
+              addRates(Objects.requireNonNull(before.get(member)), after, rates);
+            });
+    return scan.report(
+        rates.entrySet().stream()
+            .map(
+                it ->
+                    new UsageReport.Client(
+                        KeyText.of(ByteString.copyFromUtf8(it.getKey().user())),
+                        it.getKey().address(),
+                        it.getValue()))
+            .sorted(Comparator.comparingDouble(UsageReport.Client::requestsPerSecond).reversed())
+            .limit(rows)
+            .toList(),
+        notes);
+  }
+
+  private static void addRates(
+      MemberActivity before, MemberActivity after, Map<RequestCounts.Source, Double> rates) {
+    Map<RequestCounts.Source, Long> earlier =
+        before.requests().stream()
+            .collect(Collectors.toMap(RequestCounts.Count::source, RequestCounts.Count::requests));
+    for (RequestCounts.Count count : after.requests()) {
+      long added = count.requests() - earlier.getOrDefault(count.source(), 0L);
+      if (added > 0) {
+        rates.merge(count.source(), added * 1e9 / (after.nanos() - before.nanos()), Double::sum);
+      }
+    }
+  }
+
+  private Map<MemberId, MemberActivity> ask(Set<MemberId> members, List<String> notes)
+      throws InterruptedException {
+    var answers = new HashMap<MemberId, MemberActivity>();
+    for (MemberId member : members) {
+      try {
+        answers.put(
+            member,
+            member.equals(store.node().self())
+                ? activity()
+                : peers.read(member, MemberActivity.PATH, MemberActivity.class));
+      } catch (IOException _) {
+        notes.add(
+            "The watches and requests of %s are missing, because it does not answer or runs an earlier release."
+                .formatted(member.name()));
+      }
+    }
+    return answers;
+  }
+}

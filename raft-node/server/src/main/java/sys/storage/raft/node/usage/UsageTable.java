@@ -1,0 +1,62 @@
+package sys.storage.raft.node.usage;
+
+import com.google.common.base.Strings;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Locale;
+import sys.storage.raft.node.inspection.UsageReport;
+
+/** Prints a usage report for people. Names stand last, because they can have any length. */
+public final class UsageTable {
+  private static final List<String> UNITS = List.of("B", "kB", "MB", "GB", "TB");
+
+  private UsageTable() {}
+
+  public static void print(UsageReport report, PrintWriter out) {
+    out.printf(
+        "%10s %9s %9s %9s %8s  %s%n", "KEYS", "BYTES", "HISTORY", "WRITES/S", "WATCHES", "PREFIX");
+    report.rows().forEach(row -> print(row, row.name(), out));
+    UsageReport.Row rest = report.rest();
+    if (rest.keys() + rest.historyBytes() + rest.watches() > 0) {
+      print(rest, "(the rest)", out);
+    }
+    print(report.total(), "(total at revision %d)".formatted(report.revision()), out);
+    out.println();
+    if (report.clients().isEmpty()) {
+      out.println("No client completed a request meanwhile. To look for longer, pass --sample.");
+      return;
+    }
+    int width =
+        report.clients().stream()
+            .mapToInt(it -> it.address().length())
+            .reduce("ADDRESS".length(), Math::max);
+    out.printf("REQUESTS/S  %s  USER%n", Strings.padEnd("ADDRESS", width, ' '));
+    for (UsageReport.Client client : report.clients()) {
+      out.printf(
+          Locale.ROOT,
+          "%10.1f  %s  %s%n",
+          client.requestsPerSecond(),
+          Strings.padEnd(client.address(), width, ' '),
+          client.user().isEmpty() ? "-" : client.user());
+    }
+  }
+
+  private static void print(UsageReport.Row row, String name, PrintWriter out) {
+    out.printf(
+        Locale.ROOT,
+        "%,10d %9s %9s %9.1f %8d  %s%n",
+        row.keys(),
+        size(row.bytes()),
+        size(row.historyBytes()),
+        row.writesPerSecond(),
+        row.watches(),
+        name);
+  }
+
+  private static String size(long bytes) {
+    int unit = (Long.toString(bytes).length() - 1) / 3;
+    return unit == 0
+        ? bytes + " B"
+        : String.format(Locale.ROOT, "%.1f %s", bytes / Math.pow(1000, unit), UNITS.get(unit));
+  }
+}

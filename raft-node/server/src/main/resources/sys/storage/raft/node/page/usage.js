@@ -1,0 +1,72 @@
+
+/** The prefixes through which the viewer has drilled down, the shown one last. */
+let trail = [""];
+
+function sizeText(bytes) {
+  const unit = Math.floor((String(bytes).length - 1) / 3);
+  return `${(bytes / 1000 ** unit).toFixed(unit ? 1 : 0)} ${["B", "kB", "MB", "GB", "TB"][unit]}`;
+}
+
+function usageBar(look, part, whole) {
+  const element = make("i", look);
+  element.style.width = `${whole ? 100 * part / whole : 0}%`;
+  return element;
+}
+
+function usageTable(titles, rows) {
+  const line = (tag, cells) => make("tr", "", ...cells.map(it => make(tag, "", it)));
+  return make("table", "", line("th", titles), ...rows.map(cells => line("td", cells)));
+}
+
+function prefixName(row) {
+  if (!row.directory) return row.name;
+  const button = make("button", "link", row.name);
+  button.onclick = () => countUsage([...trail, row.name]);
+  return button;
+}
+
+function prefixTable({ rows, rest, total }) {
+  const whole = total.bytes + total.historyBytes;
+  const cells = (name, row) => [
+    name,
+    make("span", "bars", usageBar("data", row.bytes, whole), usageBar("past", row.historyBytes, whole)),
+    row.keys.toLocaleString("en"), sizeText(row.bytes), sizeText(row.historyBytes), row.writesPerSecond.toFixed(1), row.watches,
+  ];
+  return usageTable(["Prefix", "Share", "Keys", make("span", "data", "Bytes"), make("span", "past", "History"), "Writes/s", "Watches"], [
+    ...rows.map(row => cells(prefixName(row), row)),
+    ...(rest.keys + rest.historyBytes + rest.watches ? [cells(make("em", "", "the rest"), rest)] : []),
+    cells(make("em", "", "total"), total),
+  ]);
+}
+
+function clientTable(clients) {
+  if (!clients.length) return make("p", "faint", "No client completed a request meanwhile.");
+  return usageTable(["Client", "Share", "Requests/s"], clients.map(it => [
+    it.user ? `${it.user} at ${it.address}` : it.address,
+    make("span", "bars", usageBar("data", it.requestsPerSecond, clients.reduce((sum, client) => sum + client.requestsPerSecond, 0))),
+    it.requestsPerSecond.toFixed(1),
+  ]));
+}
+
+async function countUsage(wanted) {
+  if (byId("count").disabled) return;
+  byId("count").disabled = true;
+  byId("counted").textContent = "Counting…";
+  try {
+    const response = await fetch(`usage?prefix=${encodeURIComponent(wanted.at(-1))}`);
+    if (response.status === 401 || response.status === 403) throw new Error("sign in as a user with the role root");
+    const report = await response.json();
+    if (!response.ok) throw new Error(report.detail);
+    trail = wanted;
+    byId("up").hidden = trail.length === 1;
+    byId("counted").textContent = [`${trail.at(-1) || "All keys"} at revision ${report.revision}.`, ...report.notes].join(" ");
+    byId("tables").replaceChildren(prefixTable(report), clientTable(report.clients));
+  } catch (error) {
+    byId("counted").textContent = `The count failed: ${error.message}.`;
+  } finally {
+    byId("count").disabled = false;
+  }
+}
+
+byId("count").onclick = () => countUsage(trail);
+byId("up").onclick = () => countUsage(trail.slice(0, -1));
