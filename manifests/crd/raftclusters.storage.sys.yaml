@@ -1249,6 +1249,9 @@ spec:
                     transfer:
                       description: "Bytes, rate and time left of the snapshot that the member is receiving. Empty if it receives none"
                       type: string
+                    votesIn:
+                      description: "In a joint configuration, the voters to which the member belongs: old, new or both. Otherwise empty"
+                      type: string
                     zone:
                       description: Zone of that Kubernetes node. Empty if it is unknown
                       type: string

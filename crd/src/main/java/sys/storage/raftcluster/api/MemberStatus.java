@@ -24,7 +24,10 @@ public record MemberStatus(
     @JsonPropertyDescription(
             "Bytes, rate and time left of the snapshot that the member is receiving. Empty if it"
                 + " receives none")
-        String transfer) {
+        String transfer,
+    @JsonPropertyDescription(
+            "In a joint configuration, the voters to which the member belongs: old, new or both. Otherwise empty")
+        String votesIn) {
 
   public MemberStatus {
     nodeID = nodeID == null ? "" : nodeID;
@@ -34,5 +37,6 @@ public record MemberStatus(
     kubernetesNode = kubernetesNode == null ? "" : kubernetesNode;
     zone = zone == null ? "" : zone;
     transfer = transfer == null ? "" : transfer;
+    votesIn = votesIn == null ? "" : votesIn;
   }
 }

@@ -31,7 +31,18 @@ final class MemberStatuses {
         leads ? text(now) : peer.map(p -> heartbeat(p, now)).orElse(""),
         node(situation.seen(), member),
         zone(situation.seen(), member),
-        situation.leader().transferTo(Member.of(member)).map(TransferStatus::describe).orElse(""));
+        situation.leader().transferTo(Member.of(member)).map(TransferStatus::describe).orElse(""),
+        votesIn(situation.configuration(), member));
+  }
+
+  private static String votesIn(Configuration configuration, MemberId member) {
+    if (!configuration.isJoint() || !configuration.isVoter(member)) {
+      return "";
+    }
+    if (!configuration.outgoing().contains(member)) {
+      return "new";
+    }
+    return configuration.voters().contains(member) ? "both" : "old";
   }
 
   /** Builds the entry for a pod's member that is not in the configuration. */
@@ -45,6 +56,7 @@ final class MemberStatuses {
         "",
         node(seen, member),
         zone(seen, member),
+        "",
         "");
   }
 

@@ -199,7 +199,8 @@ public final class StatusReport {
                     "",
                     member.kubernetesNode(),
                     member.zone(),
-                    member.transfer().replaceFirst(":.*", "")))
+                    member.transfer().replaceFirst(":.*", ""),
+                    member.votesIn()))
         .toList();
   }
 }

@@ -80,9 +80,37 @@ class PlannerModelTest {
   }
 
   /** One of two voters stops as planned, but its pod stays terminating. */
-@Example void aPlannedOutageFailsOnceItsTimeIsUp() { Sequence.on(new Layout(6, 0, Layout.Volumes.LOCAL, true)).play(List.of(new Incident.HangKubelet(0),new Incident.Passes(4),new Incident.AddNode(6),new Incident.Drain(1,2),new Incident.Passes(6),new Incident.Passes(7),new Incident.LateReadiness(0,5),new Incident.Passes(4),new Incident.RetainStorage(false),new Incident.Passes(3),new Incident.Drain(0,1),new Incident.Passes(5),new Incident.Volumes("standard",2,true),new Incident.Passes(8),new Incident.Replicas(2),new Incident.Passes(14),new Incident.KillNode(2),new Incident.Volumes("standard",1,true),new Incident.Passes(5),new Incident.ReplaceNode(0),new Incident.DrainNode(6),new Incident.Passes(10),new Incident.CutOff(0))); }
+  @Example
+  void aPlannedOutageFailsOnceItsTimeIsUp() {
+    Sequence.on(new Layout(6, 0, Layout.Volumes.LOCAL, true))
+        .play(
+            List.of(
+                new Incident.HangKubelet(0),
+                new Incident.Passes(4),
+                new Incident.AddNode(6),
+                new Incident.Drain(1, 2),
+                new Incident.Passes(6),
+                new Incident.Passes(7),
+                new Incident.LateReadiness(0, 5),
+                new Incident.Passes(4),
+                new Incident.RetainStorage(false),
+                new Incident.Passes(3),
+                new Incident.Drain(0, 1),
+                new Incident.Passes(5),
+                new Incident.Volumes("standard", 2, true),
+                new Incident.Passes(8),
+                new Incident.Replicas(2),
+                new Incident.Passes(14),
+                new Incident.KillNode(2),
+                new Incident.Volumes("standard", 1, true),
+                new Incident.Passes(5),
+                new Incident.ReplaceNode(0),
+                new Incident.DrainNode(6),
+                new Incident.Passes(10),
+                new Incident.CutOff(0)));
+  }
 
-/** A voter whose claim was deleted under its pod would lose its disk with the pod. */
+  /** A voter whose claim was deleted under its pod would lose its disk with the pod. */
   @Example
   void aClusterThatSleepsKeepsItsDisks() {
     new Sequence()

@@ -57,7 +57,8 @@ final class WaitRules {
     Duration limit =
         world.pods.size() >= world.voters().size()
                 && operator.stopped.isEmpty()
-                && world.silent.isEmpty() && world.pods.values().stream().noneMatch(pod -> pod.terminating)
+                && world.silent.isEmpty()
+                && world.pods.values().stream().noneMatch(pod -> pod.terminating)
             ? ELECTION
             : PLANNED_START;
     if (leaderlessSince.get().plus(limit).isBefore(world.now)) {
