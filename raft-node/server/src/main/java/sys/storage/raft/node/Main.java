@@ -192,12 +192,17 @@ public final class Main implements Callable<Integer> {
     new EnvironmentVariables(System.getenv()).ignoreServices(commandLine);
     commandLine.setParameterExceptionHandler(
         (wrong, _) -> {
+          CommandSpec failed = wrong.getCommandLine().getCommandSpec();
+          String variables =
+              failed.userObject() instanceof InspectionCommand
+                  ? ""
+                  : "; the value of a flag such as --a-b can also come from the variable RAFT_A_B";
           commandLine
               .getErr()
               .println(
                   Printable.of(String.valueOf(wrong.getMessage()))
-                      + "; the value of a flag such as --a-b can also come from the variable"
-                      + " RAFT_A_B; see raft-node --help");
+                      + variables
+                      + "; see %s --help".formatted(failed.qualifiedName()));
           return commandLine.getCommandSpec().exitCodeOnInvalidInput();
         });
     return commandLine;

@@ -56,7 +56,8 @@ public final class BoundedIo {
       int silent = 0;
       while (silent < SLICES) {
         try {
-          return Uninterruptibles.getUninterruptibly(result, SLICE_MILLIS, TimeUnit.MILLISECONDS);
+          return Objects.requireNonNull(
+              Uninterruptibles.getUninterruptibly(result, SLICE_MILLIS, TimeUnit.MILLISECONDS));
         } catch (TimeoutException _) {
           long now = finished.get();
           silent = now == seen ? silent + 1 : 0;

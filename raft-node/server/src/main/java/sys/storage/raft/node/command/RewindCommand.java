@@ -93,10 +93,12 @@ final class RewindCommand extends InspectionCommand {
     try (var store = new StoreCalls(members);
         var plan = new RewindPlan()) {
       var history = new LiveHistory(store, moments.times());
-      long present = newestRevision(store, keys);
+      long present;
       long target;
       try (PastKeys past = load(history, moment, listing)) {
         target = past.revision();
+        // Loading an archive can take longer than the history lasts.
+        present = newestRevision(store, keys);
         listing.note(
             "Comparing %s with revision %d%s."
                 .formatted(
@@ -111,7 +113,7 @@ final class RewindCommand extends InspectionCommand {
         listing.note(
             plan.size() == 0
                 ? "There is nothing to write."
-                : "Nothing was written. To write this, run the command with --revision %d --apply."
+                : "Nothing was written. To write this, add --apply, and name the moment with --revision %d."
                     .formatted(target));
         return 0;
       }

@@ -1,6 +1,5 @@
 package sys.storage.raft.node.state.history;
 
-import com.google.common.collect.Iterables;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -115,7 +114,8 @@ public final class Timeline {
 
     private void forgetBefore(long oldest) {
       while (spans.size() > MAX_SPANS
-          || (spans.size() > 1 && Iterables.get(spans, 1).revision <= oldest)) {
+          || (spans.size() > 1
+              && spans.stream().skip(1).findFirst().orElseThrow().revision <= oldest)) {
         Span dropped = spans.removeFirst();
         beginMillis = dropped.lastLogMillis + dropped.offsetMillis;
       }
