@@ -224,7 +224,8 @@ final class PlannerMutants {
             "pods are scaled away before their members have left",
             "Two of five voters gone at once is one more failure away from a standstill.",
             killedBy("MembersKeepTheirPods"),
-            in("plan.Housekeeping", new CallGives("shrink", "inUse", 0))),
+            in("plan.Housekeeping", new CallGives("shrink", "inUse", 0)),
+            withoutGuard()),
         mutant(
             "pods of members do not come back",
             "Who scales the StatefulSet by hand takes the majority away for good.",
