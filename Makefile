@@ -70,6 +70,12 @@ monitoring: build ## run Prometheus with all alerts, after make up
 bench: build ## benchmark a cluster; QUICK=1 takes 5 minutes
 	@$(LAB) bench $(if $(QUICK),--quick) $(BENCH_OPTIONS)
 
+.PHONY: bench-usage
+bench-usage: KEYS = 1000000
+bench-usage: build ## measure usage, changes and rewind beside etcdctl get: KEYS=n
+	@command -v etcdctl >/dev/null || { echo "bench-usage: put etcdctl on the PATH" >&2; exit 2; }
+	@scripts/exclusive python3 -B test-harness/clients/bench_usage.py '$(KEYS)'
+
 ##@ Run it on Kubernetes
 BASE_IMAGE ?=
 IMAGE_TAG ?= $(or $(tag),latest)
@@ -368,12 +374,6 @@ soak: build ## run mixed load with random faults and scaling, then check lineari
 
 test-dist: dist ## test the archive in an empty directory, and an external Maven project that uses the client and the checker
 	@scripts/exclusive scripts/test-dist
-
-.PHONY: bench-usage
-bench-usage: KEYS = 1000000
-bench-usage: build ## measure usage, changes and rewind beside etcdctl get: KEYS=n
-	@command -v etcdctl >/dev/null || { echo "bench-usage: put etcdctl on the PATH" >&2; exit 2; }
-	@scripts/exclusive python3 -B test-harness/clients/bench_usage.py '$(KEYS)'
 
 .PHONY: bench-ratis
 bench-ratis: build ## compare write and read performance with etcd and Apache Ratis, a library for the JVM (50 MB to download)

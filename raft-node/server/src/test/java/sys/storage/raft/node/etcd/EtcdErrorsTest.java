@@ -48,6 +48,8 @@ class EtcdErrorsTest {
           "the keys of this lease exceed",
           "the member has been permanently removed",
           "the request cannot be read",
+          "this member has not reached revision",
+          "this member is still starting",
           "this member requires authentication",
           "this node belongs to no cluster",
           "until all members are upgraded");

@@ -42,7 +42,8 @@ final class CompatibilityTest {
 
   @Test
   void flagsAndVariablesRemain() throws IOException {
-    CommandLine member = sys.storage.raft.node.Main.commandLine("etcd");
+    CommandLine member =
+        sys.storage.raft.node.Main.commandLine("etcd", "usage", "changes", "rewind");
     BackupCommands.addTo(member, "backup");
     assertKept(
         "flags",
