@@ -83,12 +83,12 @@ class KubectlRaftTest {
     assertThat(run(laboratory, 0, "rewind", KEY, "--revision=2", "--apply"))
         .contains("Keys written: 1");
     assertThat(run(laboratory, 0, "etcdctl", "get", KEY + "a")).contains("-n confidential");
-    assertThat(run(laboratory, 0, "logs")).contains("plugged-0 listens");
+    assertThat(run(laboratory, 0, "logs")).contains("is the first voter");
 
     String report = directory.resolve("report.tar.gz").toString();
     run(laboratory, 0, "report", report);
     assertThat(Commands.run("tar", "-xzOf", report))
-        .contains("plugged-0 listens", "StatefulSet", "TOKEN")
+        .contains("is the first voter", "StatefulSet", "TOKEN")
         .doesNotContain("confidential", "/private/", "PRIVATE KEY");
     test.awaitThat(
         "the commands' pods are gone",
