@@ -113,6 +113,12 @@ record Mix(
         wipe);
   }
 
+  Mix withSingles(List<RequestType> types) {
+    var all = new ArrayList<>(singles);
+    types.forEach(type -> all.add(new Single(type, Role.FOLLOWER, length.dividedBy(4), seed)));
+    return new Mix(seed, data, tls, users, length, crowds, all, pause, wipe);
+  }
+
   private static Crowd crowd(List<RequestType> types, Random random) {
     List<RequestType> weighted =
         types.stream().flatMap(type -> Collections.nCopies(type.weight(), type).stream()).toList();

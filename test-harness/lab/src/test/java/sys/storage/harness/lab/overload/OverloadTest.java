@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -56,9 +57,12 @@ final class OverloadTest {
    * Seed 4 has transactions with large replies at a follower that pauses. Seed 49 has stalled and
    * slow readers of JSON at the replica, with TLS. Seed 62 has tiny keys, watchers, the WebSocket
    * and a delete of all data. Seed 652855328 keeps the leader busy with long reads. A new route or
-   * RPC changes the mixes: check then that they are still as hard.
+   * RPC would change these mixes, so add it to {@link #LATER_TYPES}.
    */
   private static final String FIXED_SEEDS = "4,49,62,652855328";
+
+  /** The fixed seeds send these requests only once. Other seeds also draw crowds of them. */
+  private static final Pattern LATER_TYPES = Pattern.compile("Inspection[.]|/usage");
 
   @TestFactory
   Stream<DynamicTest> noMixOfRequestsEndsAMemberOrStarvesASmallPut(@TempDir Path root) {
@@ -67,7 +71,15 @@ final class OverloadTest {
         .map(
             seed ->
                 DynamicTest.dynamicTest(
-                    "seed " + seed, () -> run(Mix.of(seed, types), root.resolve("seed-" + seed))));
+                    "seed " + seed, () -> run(mix(seed, types), root.resolve("seed-" + seed))));
+  }
+
+  private static Mix mix(long seed, List<RequestType> types) {
+    boolean fixed = List.of(FIXED_SEEDS.split(",")).contains(Long.toString(seed));
+    List<RequestType> later =
+        types.stream().filter(it -> fixed && LATER_TYPES.matcher(it.name()).find()).toList();
+    return Mix.of(seed, types.stream().filter(it -> !later.contains(it)).toList())
+        .withSingles(later);
   }
 
   private static Stream<Long> seeds() {
