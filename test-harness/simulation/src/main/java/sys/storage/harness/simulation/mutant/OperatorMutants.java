@@ -31,6 +31,7 @@ final class OperatorMutants {
             "the operator scales pods away before their members have left",
             "Two of five voters gone at once is one more failure away from a standstill.",
             killedBy("OperatorKeepsMembers"),
+            operator("plan.MajorityGuard", new Returns("isNeeded", false)),
             operator("plan.Housekeeping", new CallGives("shrink", "inUse", 0))),
         mutant(
             "operator and leader let read replicas vote",
