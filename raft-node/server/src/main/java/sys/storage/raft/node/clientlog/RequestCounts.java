@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Counts requests by user and address, but only for a while after somebody has read the counts.
+ * Counts requests by user and address, but only for a while after a usage report has read them.
  * Thread-safe.
  */
 public final class RequestCounts {

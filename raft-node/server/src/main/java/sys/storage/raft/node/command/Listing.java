@@ -26,7 +26,7 @@ final class Listing implements AutoCloseable {
     ticker = Thread.startVirtualThread(this::tick);
   }
 
-  /** Prints a line, and fails once nobody reads any more, as after {@code | head}. */
+  /** Prints a line, and fails once the output is closed, as after {@code | head}. */
   synchronized void line(String text) throws IOException {
     out.print(text + System.lineSeparator());
     if (++lines % LINES_PER_FLUSH == 0) {
