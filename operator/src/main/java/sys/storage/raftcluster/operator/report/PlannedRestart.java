@@ -2,6 +2,7 @@ package sys.storage.raftcluster.operator.report;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import sys.storage.raftcluster.api.ReconfigStep;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
@@ -17,11 +18,11 @@ final class PlannedRestart {
 
   /** Returns the work to report, if such a member is the only one that is away. */
   static Optional<Verdict> of(ReportInputs it) {
-    if (it.desired().replicas() == 0 || !hasBegun(it)) {
+    if (it.desired().replicas() == 0) {
       return Optional.empty();
     }
     List<Integer> away = voters(it).filter(ordinal -> !takesPart(it, ordinal)).toList();
-    return away.size() == 1 && isComingBack(it, away.getFirst())
+    return away.size() == 1 && hasBegun(it, away.getFirst()) && isComingBack(it, away.getFirst())
         ? Optional.of(
             new Verdict(
                 true,
@@ -31,9 +32,18 @@ final class PlannedRestart {
         : Optional.empty();
   }
 
-  /** Whether the operator has begun a restart. Only the previous status shows who deleted a pod. */
-  private static boolean hasBegun(ReportInputs it) {
+  /**
+   * Only the previous status shows who deleted a pod. It may be about another one, such as a
+   * removed member's.
+   */
+  private static boolean hasBegun(ReportInputs it, int ordinal) {
+    Pattern subject =
+        Pattern.compile(
+            "(pod |claim data-|stopped )"
+                + Pattern.quote(it.desired().names().pod(ordinal))
+                + "[: ]");
     return it.before().conditions().stream()
+        .filter(old -> subject.matcher(String.valueOf(old.getMessage())).find())
         .anyMatch(
             old ->
                 Stream.of(

@@ -79,9 +79,9 @@ class PlannerModelTest {
                 new Incident.Passes(4)));
   }
 
-  /** One of two voters stops as planned, but its pod stays terminating. */
+  /** A voter's pod stays terminating just after the operator has cleared a removed member away. */
   @Example
-  void aPlannedOutageFailsOnceItsTimeIsUp() {
+  void theDeletionOfAnotherPodExcusesNoOutage() {
     Sequence.on(new Layout(6, 0, Layout.Volumes.LOCAL, true))
         .play(
             List.of(

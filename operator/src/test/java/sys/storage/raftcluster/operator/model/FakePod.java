@@ -19,6 +19,9 @@ final class FakePod {
   /** Whether the pod is deleted, and waits for its kubelet to stop it. */
   boolean terminating;
 
+  /** Whether the operator has deleted the pod while the member was a voter. */
+  boolean stoppedAsPlanned;
+
   /** The steps of a working kubelet for which Kubernetes still shows {@link #lastReadiness}. */
   int reportsIn;
 

@@ -121,6 +121,7 @@ public final class ModelWrites implements KubernetesWrites {
       if (pod.uid.equals(uid)) {
         if (world.raft.voters().contains(world.claim(pod.ordinal).member)) {
           world.met(Rare.RESTARTED);
+          pod.stoppedAsPlanned = true;
         }
         world.rules.restarts(pod);
         deletion.accept(pod);

@@ -53,12 +53,13 @@ final class WaitRules {
       circumstances = now;
       return;
     }
-    // Only voters that are being stopped or are still starting can excuse a longer outage.
+    // Only voters that the operator has stopped, or that are still starting can excuse a longer
+    // outage.
     Duration limit =
         world.pods.size() >= world.voters().size()
                 && operator.stopped.isEmpty()
                 && world.silent.isEmpty()
-                && world.pods.values().stream().noneMatch(pod -> pod.terminating)
+                && world.pods.values().stream().noneMatch(pod -> pod.stoppedAsPlanned)
             ? ELECTION
             : PLANNED_START;
     if (leaderlessSince.get().plus(limit).isBefore(world.now)) {
