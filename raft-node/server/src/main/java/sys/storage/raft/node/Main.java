@@ -67,6 +67,7 @@ import sys.storage.raft.node.telemetry.LogSetup;
       "",
       "Backup commands: backup, archive, send-backup, try-backup, read-backup.",
       "To see what fills the store, who changed it, and to undo that: usage, changes, rewind.",
+      "To limit what a prefix may store: quota.",
       "To move in from a running etcd, use the command etcd.",
       "Each command accepts --help.",
       "RAFT_HEAP (256m) and RAFT_DIRECT_MEMORY (1g, for keys and values) set the memory.",
@@ -107,7 +108,7 @@ public final class Main implements Callable<Integer> {
   /** Matches an argument that names a subcommand, asks for their list, or names a file of more. */
   static final Pattern NEEDS_SUBCOMMANDS =
       Pattern.compile(
-          "restore|export|voters|recover|health|etcd|usage|changes|rewind|--help.*|-V*h.*|@.*");
+          "restore|export|voters|recover|health|etcd|usage|changes|rewind|quota|--help.*|-V*h.*|@.*");
 
   @Spec private CommandSpec spec;
 

@@ -19,7 +19,7 @@ import sys.storage.raft.client.Problem;
  * limit of a request is the timeout passed to the constructor, plus any waiting time that the
  * request itself specifies.
  */
-public final class AdminClient implements AdminApi, AuthApi, StandbyApi, EtcdMoveApi {
+public final class AdminClient implements AdminApi, AuthApi, StandbyApi, EtcdMoveApi, UsersApi {
 
   private static final int MAX_SHOWN_BODY_CHARS = 200;
   private static final long MAX_ANSWER_BYTES = 4 << 20;
@@ -162,6 +162,26 @@ public final class AdminClient implements AdminApi, AuthApi, StandbyApi, EtcdMov
   @Override
   public Answer<AdminResult.RootPasswordSet> setRootPassword(AdminRequest.SetRootPassword request) {
     return post("root-password", request, AdminResult.RootPasswordSet.class, 0);
+  }
+
+  @Override
+  public Answer<UsersApi.Declared> declareUser(AdminRequest.DeclareUser request) {
+    return post("declare-user", request, UsersApi.Declared.class, 0);
+  }
+
+  @Override
+  public Answer<UsersApi.Owners> removeUser(AdminRequest.RemoveUser request) {
+    return post("remove-user", request, UsersApi.Owners.class, 0);
+  }
+
+  @Override
+  public Answer<UsersApi.Owners> declaredUsers() {
+    return send(request("/admin/declared-users").GET().build(), timeout, UsersApi.Owners.class);
+  }
+
+  @Override
+  public Answer<UsersApi.ClientTrust> clientTrust() {
+    return send(request("/admin/client-trust").GET().build(), timeout, UsersApi.ClientTrust.class);
   }
 
   @Override

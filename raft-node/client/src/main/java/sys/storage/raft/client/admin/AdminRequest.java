@@ -211,4 +211,29 @@ public sealed interface AdminRequest {
       return "SetRootPassword[version=" + version + "]";
     }
   }
+
+  /**
+   * Describes a user.
+   *
+   * @param owner any text, which a removal must repeat
+   * @param password the empty text for a user without one. If it is absent, the password stays
+   */
+  @JsonInclude(JsonInclude.Include.NON_ABSENT)
+  record DeclareUser(
+      UUID clusterId,
+      long operatorEpoch,
+      String name,
+      String owner,
+      Optional<String> password,
+      List<UsersApi.Prefix> prefixes)
+      implements AdminRequest {
+    @Override
+    public String toString() {
+      return "DeclareUser[name=" + name + "]";
+    }
+  }
+
+  /** Names a user, who is left alone if it has another owner. */
+  record RemoveUser(UUID clusterId, long operatorEpoch, String name, String owner)
+      implements AdminRequest {}
 }

@@ -66,7 +66,9 @@ public enum FeatureLevel {
   LARGE_TRANSACTIONS(12),
 
   /** A copy of etcd records what its leaders have found out, and what a person has confirmed. */
-  ETCD_FINDINGS(13);
+  ETCD_FINDINGS(13),
+  /** Quotas for prefixes, and the users that a RaftUser declares. */
+  TENANTS(13);
 
   /** The highest level that this release supports. */
   public static final int HIGHEST =

@@ -17,6 +17,7 @@ import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.format.SnapshotBody;
 import sys.storage.raft.node.state.history.HistoryRecord;
+import sys.storage.raft.node.state.quota.Quota;
 
 /**
  * Converts a saved snapshot into a file that etcd 3.4 and later can restore. The memory needed does
@@ -45,7 +46,8 @@ public final class EtcdExport {
       long firstWatched,
       long keys,
       long leases,
-      Accounts accounts) {}
+      Accounts accounts,
+      int droppedQuotas) {}
 
   /**
    * Converts a snapshot of a RaftCluster. Temporary files go into the directory of the target.
@@ -68,7 +70,8 @@ public final class EtcdExport {
           database.versions.firstChanged(),
           database.keys,
           database.leases.written(),
-          database.accounts);
+          database.accounts,
+          database.quotas);
     } catch (EOFException | IllegalArgumentException malformed) {
       throw new IOException(
           "%s is not a valid snapshot (%s): save another one".formatted(source, malformed),
@@ -107,6 +110,7 @@ public final class EtcdExport {
 
     private Accounts accounts = Accounts.NONE;
     private long keys;
+    private int quotas;
 
     private Database(SnapshotBody.Head head, ScratchFile scratch) {
       versions = new KeyBucketWriter(scratch, head.firstChanged(), head.revision());
@@ -116,6 +120,11 @@ public final class EtcdExport {
     @Override
     public void accounts(Accounts found) {
       accounts = found;
+    }
+
+    @Override
+    public void quota(Quota quota) {
+      quotas++;
     }
 
     @Override

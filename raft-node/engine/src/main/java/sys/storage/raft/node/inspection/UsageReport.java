@@ -2,6 +2,8 @@ package sys.storage.raft.node.inspection;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
+import sys.storage.raft.client.admin.QuotaStatus;
+import sys.storage.raft.node.state.command.KeyText;
 
 /**
  * What fills a store and who uses it. This is the JSON of {@code raft-node usage}. Names are {@link
@@ -10,11 +12,18 @@ import java.util.List;
  * @param revision the revision that was counted, in etcd's numbering
  * @param rows the largest groups by bytes and history, the largest first
  * @param rest the remainder of the total
+ * @param quotas those that limit any key below the prefix, the fullest first
  * @param notes what the report lacks
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record UsageReport(
-    long revision, List<Row> rows, Row rest, Row total, List<Client> clients, List<String> notes) {
+    long revision,
+    List<Row> rows,
+    Row rest,
+    Row total,
+    List<QuotaStatus> quotas,
+    List<Client> clients,
+    List<String> notes) {
 
   /**
    * The sums of one group of keys.

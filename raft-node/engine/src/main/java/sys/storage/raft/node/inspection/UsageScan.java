@@ -8,15 +8,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import sys.storage.raft.client.admin.QuotaStatus;
 import sys.storage.raft.node.inspection.Grouping.Group;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyRange;
+import sys.storage.raft.node.state.command.KeyText;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.etcd.EtcdRangeReader;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.history.Timeline;
 import sys.storage.raft.node.state.keyspace.Keyspace;
+import sys.storage.raft.node.state.quota.Quotas;
 import sys.storage.raft.node.state.read.PinnedRevision;
 import sys.storage.raft.node.state.read.ReadableState;
 
@@ -36,6 +39,7 @@ public final class UsageScan {
 
   private final Grouping grouping;
   private final long revision;
+  private final List<QuotaStatus> quotas;
   private final Map<Group, Sums> groups = new HashMap<>();
   private final Sums rest = new Sums(new Group(ByteString.EMPTY, false));
   private final long rateAfter;
@@ -72,6 +76,15 @@ public final class UsageScan {
       throws EtcdFailure {
     try (PinnedRevision pinned = EtcdRangeReader.found(state.pin(OptionalLong.empty()))) {
       revision = pinned.revision();
+      quotas =
+          state
+              .quotas()
+              .counters()
+              .filter(it -> overlap(prefix, ByteString.copyFrom(it.quota().prefix().bytes())))
+              .map(Quotas.Counter::status)
+              .sorted(Comparator.comparingDouble(QuotaStatus::share).reversed())
+              .limit(rows)
+              .toList();
       grouping = Grouping.below(prefix, pinned);
       Optional<Timeline> times = state.timeline();
       long since =
@@ -154,6 +167,7 @@ public final class UsageScan {
         groups.values().stream().sorted(LARGEST_FIRST).map(this::row).toList(),
         row(rest),
         row(total),
+        quotas,
         clients,
         notes);
   }
@@ -167,5 +181,9 @@ public final class UsageScan {
         sums.historyBytes,
         sums.writes / rateSeconds,
         sums.watches);
+  }
+
+  private static boolean overlap(ByteString one, ByteString other) {
+    return one.startsWith(other) || other.startsWith(one);
   }
 }

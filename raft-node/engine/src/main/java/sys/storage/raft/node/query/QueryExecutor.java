@@ -127,7 +127,7 @@ public final class QueryExecutor implements Queries {
   }
 
   private static CommandResult refusal(EtcdFailure refused) {
-    return new CommandResult.Executed(0, EtcdCommand.reply(refused.reason()));
+    return new CommandResult.Executed(0, EtcdCommand.reply(refused));
   }
 
   private ByteString read(MemberView leader, LeaseReports leases, QueryRequest request)

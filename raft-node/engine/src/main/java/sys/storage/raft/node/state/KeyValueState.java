@@ -45,6 +45,7 @@ import sys.storage.raft.node.state.keyspace.Keyspace;
 import sys.storage.raft.node.state.keyspace.LeaseJournal;
 import sys.storage.raft.node.state.keyspace.Leases;
 import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.quota.Quotas;
 import sys.storage.raft.node.state.read.LongReads;
 import sys.storage.raft.node.state.read.PinnedRevision;
 import sys.storage.raft.node.state.read.RangePage;
@@ -108,6 +109,7 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
       int leaseCount,
       Leases leases,
       PermissionChecker rights,
+      Quotas quotas,
       Lineage lineage,
       ClusterSecret secret) {}
 
@@ -215,6 +217,7 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
             keyspace.leases().count(),
             keyspace.leases(),
             keyspace.rights(),
+            keyspace.quotas(),
             executor.lineage(),
             executor.secret());
   }
@@ -576,6 +579,11 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
   @Override
   public PermissionChecker rights() {
     return authRequired ? summary.rights().requiringAuth() : summary.rights();
+  }
+
+  @Override
+  public Quotas quotas() {
+    return summary.quotas();
   }
 
   /** Makes {@link #rights} permit clients nothing while authentication is disabled. */

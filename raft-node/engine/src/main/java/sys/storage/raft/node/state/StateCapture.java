@@ -2,6 +2,7 @@ package sys.storage.raft.node.state;
 
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Supplier;
@@ -20,6 +21,7 @@ import sys.storage.raft.node.state.history.RetainedHistory;
 import sys.storage.raft.node.state.keyspace.HistoryCompactor;
 import sys.storage.raft.node.state.keyspace.Keyspace;
 import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.quota.Quota;
 import sys.storage.raft.node.state.read.StateHash;
 import sys.storage.raft.node.state.settings.ClusterSecret;
 import sys.storage.raft.node.state.standby.PartialPrimarySnapshot;
@@ -43,6 +45,7 @@ public final class StateCapture implements StateMachine.Capture {
   private final byte[] sessions;
   private final int version;
   private final Accounts accounts;
+  private final List<Quota> quotas;
   private final SortedMap<Long, Long> leases;
   private final long revision;
   private final HistoryCompactor.Reach reach;
@@ -74,6 +77,7 @@ public final class StateCapture implements StateMachine.Capture {
     this.sessions = sessions;
     this.version = version;
     this.accounts = keyspace.rights().accounts();
+    this.quotas = keyspace.quotas().limits();
     this.leases = keyspace.leases().granted();
     this.revision = keyspace.revision();
     this.reach = keyspace.compactor().reach();
@@ -117,6 +121,7 @@ public final class StateCapture implements StateMachine.Capture {
       var out = new SnapshotBody.Writer(body, version);
       out.start(revision, reach, retained, firstChanged, sessions, lineage, secret);
       out.accounts(accounts);
+      out.quotas(quotas);
       out.leases(leases);
       return Optional.of(historyFrom(historyStart));
     };

@@ -83,7 +83,7 @@ final class LeaderService {
 
   private static CompletableFuture<CommandResult> denied(EtcdFailure.Reason reason) {
     return CompletableFuture.completedFuture(
-        new CommandResult.Executed(0, EtcdCommand.reply(reason)));
+        new CommandResult.Executed(0, EtcdCommand.reply(new EtcdFailure(reason))));
   }
 
   private static CommandResult result(MemberView leader, long id, RenewalResult renewal) {

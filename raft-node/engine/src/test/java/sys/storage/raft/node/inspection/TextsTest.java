@@ -11,6 +11,7 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sys.storage.raft.node.state.command.KeyText;
 
 /** Keys and times as people read and type them. */
 class TextsTest {

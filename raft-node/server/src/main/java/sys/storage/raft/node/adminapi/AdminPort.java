@@ -54,6 +54,7 @@ public final class AdminPort implements Drainable, AutoCloseable {
               move.addTo(config.routes);
               new RootPasswordRoute(administration.maintenance().access(), root)
                   .addTo(config.routes);
+              new UserRoutes(administration.maintenance().access(), context).addTo(config.routes);
               faults.addTo(config.routes);
               reports.forEach(
                   (path, report) ->

@@ -1,9 +1,7 @@
 package sys.storage.raft.node.adminapi;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.MessageLite;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.Optional;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.NodeStatus;
@@ -13,19 +11,12 @@ import sys.storage.raft.etcd.api.AuthUserAddRequest;
 import sys.storage.raft.etcd.api.AuthUserChangePasswordRequest;
 import sys.storage.raft.etcd.api.AuthUserDeleteRequest;
 import sys.storage.raft.etcd.api.AuthUserGrantRoleRequest;
-import sys.storage.raft.node.admin.AdminErrorMapper;
-import sys.storage.raft.node.member.CommandResult;
-import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.problem.ProblemException;
 import sys.storage.raft.node.remedy.Remedy;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.PasswordHashes;
 import sys.storage.raft.node.state.auth.PermissionChecker;
-import sys.storage.raft.node.state.command.Caller;
-import sys.storage.raft.node.state.command.CommandWithCaller;
-import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.EtcdCommand.Kind;
-import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.store.Store;
 
@@ -36,10 +27,9 @@ import sys.storage.raft.node.store.Store;
 public final class RootAccount {
 
   private static final int TOKEN_KEY_BYTES = 32;
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final ReadableState state;
-  private final Store store;
+  private final ClusterCommands commands;
 
   /** Lets the status vouch for a password without bcrypt, for as long as root keeps the hash. */
   private volatile Optional<Confirmed> confirmed = Optional.empty();
@@ -48,7 +38,7 @@ public final class RootAccount {
 
   public RootAccount(ReadableState state, Store store) {
     this.state = state;
-    this.store = store;
+    this.commands = new ClusterCommands(store);
   }
 
   /** Returns the state of authentication, without blocking. */
@@ -66,11 +56,10 @@ public final class RootAccount {
 
   /** Returns whether anything had to change. Blocks. */
   synchronized boolean set(String password, String version) throws InterruptedException {
-    if (!store.isCurrent()) {
-      throw ProblemException.noLeader("no majority has confirmed the leader: repeat the call");
-    }
+    commands.requireCurrent();
     if (!FeatureLevel.USERS.isActiveAt(state.featureLevel())) {
-      throw notYet("the cluster's feature level has no users yet: upgrade all members");
+      throw ClusterCommands.notYet(
+          "the cluster's feature level has no users yet: upgrade all members");
     }
     Accounts before = state.rights().accounts();
     // A new hash of the same password would end root's tokens and watches.
@@ -91,7 +80,7 @@ public final class RootAccount {
 
   private void setHash(Accounts before, String hash) {
     if (before.passwordHash(Accounts.ROOT).isPresent()) {
-      execute(
+      commands.execute(
           Kind.USER_CHANGE_PASSWORD,
           AuthUserChangePasswordRequest.newBuilder()
               .setName(Accounts.ROOT)
@@ -108,15 +97,16 @@ public final class RootAccount {
                 + " disabled: run etcdctl auth disable, and then require authentication again. "
                 + Remedy.STOP_REQUIRING_AUTH.text());
       }
-      execute(Kind.USER_DELETE, AuthUserDeleteRequest.newBuilder().setName(Accounts.ROOT).build());
+      commands.execute(
+          Kind.USER_DELETE, AuthUserDeleteRequest.newBuilder().setName(Accounts.ROOT).build());
     }
-    execute(
+    commands.execute(
         Kind.USER_ADD,
         AuthUserAddRequest.newBuilder().setName(Accounts.ROOT).setHashedPassword(hash).build());
   }
 
   private void enable() {
-    execute(
+    commands.execute(
         Kind.USER_GRANT_ROLE,
         AuthUserGrantRoleRequest.newBuilder()
             .setUser(Accounts.ROOT)
@@ -124,27 +114,8 @@ public final class RootAccount {
             .build());
     byte[] key = new byte[TOKEN_KEY_BYTES];
     new SecureRandom().nextBytes(key);
-    execute(
+    commands.execute(
         Kind.AUTH_ENABLE,
         AuthEnableRequest.newBuilder().setTokenKey(ByteString.copyFrom(key)).build());
-  }
-
-  private void execute(Kind kind, MessageLite request) {
-    byte[] command = CommandWithCaller.encode(Caller.CLUSTER, EtcdCommand.encode(kind, request));
-    switch (AdminErrorMapper.await(store.execute(command, Store.WhenBehind.FAIL), TIMEOUT)) {
-      case CommandResult.Executed executed -> {
-        try {
-          var _ = EtcdCommand.responseAt(executed.reply());
-        } catch (EtcdFailure refused) {
-          throw notYet(refused.reason().text() + ": repeat the call");
-        }
-      }
-      case CommandResult.Unknown(String why) -> throw ProblemException.outcomeUnknown(why);
-      case RetryableRefusal refusal -> throw notYet(refusal.text());
-    }
-  }
-
-  private static ProblemException notYet(String detail) {
-    return ProblemException.conflict(Problem.NOT_YET, detail);
   }
 }

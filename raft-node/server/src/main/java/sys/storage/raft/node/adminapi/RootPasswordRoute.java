@@ -27,7 +27,7 @@ record RootPasswordRoute(AdminPreconditions preconditions, RootAccount root) {
     AdminJsonCodec.write(ctx, new AdminResult.RootPasswordSet(!changed));
   }
 
-  private static void checkLength(String password) {
+  static void checkLength(String password) {
     if (password.isEmpty()) {
       throw ProblemException.badRequest("password is empty: use 1 to 72 bytes");
     }

@@ -20,7 +20,6 @@ import sys.storage.raft.node.http.HeadAsGetHandler;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.RequestAuth;
 import sys.storage.raft.node.http.RequestParser;
-import sys.storage.raft.node.inspection.KeyText;
 import sys.storage.raft.node.jetty.SpooledResponse;
 import sys.storage.raft.node.page.ClusterFeed;
 import sys.storage.raft.node.page.ClusterObservation;
@@ -30,6 +29,7 @@ import sys.storage.raft.node.page.MemberObservation;
 import sys.storage.raft.node.page.WebPage;
 import sys.storage.raft.node.problem.ProblemException;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.command.KeyText;
 import sys.storage.raft.node.usage.UsageSurvey;
 
 /**

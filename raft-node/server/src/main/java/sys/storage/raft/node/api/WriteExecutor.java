@@ -56,6 +56,7 @@ final class WriteExecutor {
               "%s (%s, %s)".formatted(rejected.text(), KvHeaders.CLIENT_ID, KvHeaders.SEQUENCE));
       case UNAUTHENTICATED -> ProblemException.loginRequired(rejected.text());
       case FORBIDDEN -> ProblemException.forbidden(Problem.FORBIDDEN, rejected.text());
+      case QUOTA_EXCEEDED -> ProblemException.diskFull(rejected.text());
       case TOO_MANY_CLIENTS ->
           ProblemException.retryLater(
               Problem.OVERLOADED,

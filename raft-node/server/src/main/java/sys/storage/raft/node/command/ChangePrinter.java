@@ -9,8 +9,8 @@ import java.util.Optional;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.etcd.api.KeyChange;
 import sys.storage.raft.node.inspection.ChangeQuery;
-import sys.storage.raft.node.inspection.KeyText;
 import sys.storage.raft.node.inspection.TimeText;
+import sys.storage.raft.node.state.command.KeyText;
 
 /** Prints each change as it arrives, as a row of a table or as JSON. */
 final class ChangePrinter implements ChangeQuery.Listener {

@@ -14,10 +14,10 @@ import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.node.etcdlink.StoreCalls;
 import sys.storage.raft.node.inspection.Archive;
 import sys.storage.raft.node.inspection.ChangeQuery;
-import sys.storage.raft.node.inspection.KeyText;
 import sys.storage.raft.node.inspection.Moment;
 import sys.storage.raft.node.inspection.TimeText;
 import sys.storage.raft.node.past.LiveHistory;
+import sys.storage.raft.node.state.command.KeyText;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
 
 /** The command {@code raft-node changes}. */

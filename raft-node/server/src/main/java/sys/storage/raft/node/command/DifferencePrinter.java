@@ -7,8 +7,8 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import sys.storage.raft.client.Json;
-import sys.storage.raft.node.inspection.KeyText;
 import sys.storage.raft.node.past.Difference;
+import sys.storage.raft.node.state.command.KeyText;
 
 /** Prints and counts the keys that a rewind finds. */
 final class DifferencePrinter implements Difference.Listener {

@@ -106,6 +106,11 @@ public final class ExportCommand implements Callable<Integer> {
         contents.accounts().roles().size(),
         contents.accounts().enabled() ? "enabled" : "disabled",
         contents.firstWatched());
+    if (contents.droppedQuotas() > 0) {
+      out.printf(
+          "etcd has no quotas for prefixes, so the file lacks the %d of the snapshot.%n",
+          contents.droppedQuotas());
+    }
     if (contents.revision() != contents.sourceRevision()) {
       out.printf(
           "The snapshot has no history, so etcd starts at revision %d, which changes no key.%n",

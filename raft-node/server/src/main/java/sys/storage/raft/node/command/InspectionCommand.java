@@ -17,7 +17,7 @@ import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.node.inspection.Archive;
 import sys.storage.raft.node.settings.Printable;
 
-/** What {@code usage}, {@code changes} and {@code rewind} have in common. */
+/** What {@code usage}, {@code changes}, {@code rewind} and {@code quota} have in common. */
 @Command(
     mixinStandardHelpOptions = true,
     sortOptions = false,
@@ -28,7 +28,7 @@ import sys.storage.raft.node.settings.Printable;
       "The command connects as etcdctl does: with these flags or the ETCDCTL_ variables, and by default to 127.0.0.1:2379. With authentication, it needs the role root. In a prefix and in the output, \\xNN stands for a byte."
     })
 public abstract class InspectionCommand implements Callable<Integer> {
-  private static final List<String> NAMES = List.of("usage", "changes", "rewind");
+  private static final List<String> NAMES = List.of("usage", "changes", "rewind", "quota");
 
   @Option(names = "--json", description = "Print JSON, with one object on each line.")
   boolean json;
@@ -47,6 +47,7 @@ public abstract class InspectionCommand implements Callable<Integer> {
             switch (name) {
               case "changes" -> withArchive(ChangesCommand::new, flags.get());
               case "rewind" -> withArchive(RewindCommand::new, flags.get());
+              case "quota" -> new CommandLine(new QuotaCommand());
               default -> new CommandLine(new UsageCommand());
             };
         // The locale of a container would turn most letters into question marks.

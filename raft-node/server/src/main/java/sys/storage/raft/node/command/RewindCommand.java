@@ -14,12 +14,12 @@ import sys.storage.raft.etcd.api.LocateResponse;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.node.etcdlink.StoreCalls;
 import sys.storage.raft.node.inspection.Archive;
-import sys.storage.raft.node.inspection.KeyText;
 import sys.storage.raft.node.inspection.Moment;
 import sys.storage.raft.node.inspection.PastKeys;
 import sys.storage.raft.node.past.Difference;
 import sys.storage.raft.node.past.LiveHistory;
 import sys.storage.raft.node.past.RewindPlan;
+import sys.storage.raft.node.state.command.KeyText;
 
 /** The command {@code raft-node rewind}. */
 @Command(

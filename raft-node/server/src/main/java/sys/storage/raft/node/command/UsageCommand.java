@@ -15,9 +15,9 @@ import sys.storage.raft.etcd.api.LocateRequest;
 import sys.storage.raft.etcd.api.UsageRequest;
 import sys.storage.raft.node.clientlog.RequestCounts;
 import sys.storage.raft.node.etcdlink.StoreCalls;
-import sys.storage.raft.node.inspection.KeyText;
 import sys.storage.raft.node.inspection.UsageReport;
 import sys.storage.raft.node.inspection.UsageScan;
+import sys.storage.raft.node.state.command.KeyText;
 import sys.storage.raft.node.usage.UsageSurvey;
 import sys.storage.raft.node.usage.UsageTable;
 

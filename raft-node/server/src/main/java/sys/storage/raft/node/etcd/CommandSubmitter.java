@@ -64,6 +64,9 @@ final class CommandSubmitter {
     if (kind.changesAccounts() && !FeatureLevel.USERS.isActiveAt(level)) {
       throw EtcdErrors.notHere("etcdserver: some members still run a release that knows no users");
     }
+    if (kind == EtcdCommand.Kind.SET_QUOTA && !FeatureLevel.TENANTS.isActiveAt(level)) {
+      throw EtcdErrors.notHere("etcdserver: some members still run a release without this API");
+    }
     if (!FeatureLevel.ETCD_API.isActiveAt(level)) {
       throw EtcdErrors.notHere("etcdserver: some members still run a release without this API");
     }

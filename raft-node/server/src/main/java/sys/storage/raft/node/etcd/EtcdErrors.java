@@ -135,7 +135,8 @@ public final class EtcdErrors {
             case DEADLINE_EXCEEDED, CANCELLED -> timedOut();
             default -> status;
           };
-      case EtcdFailure refused -> of(refused.reason());
+      case EtcdFailure refused ->
+          statusOf(refused.reason()).withDescription(refused.getMessage()).asRuntimeException();
       case TimeoutException _ -> timedOut();
       case CancellationException _ -> stopped();
       case MemoryExhaustedException overloaded ->
@@ -160,46 +161,46 @@ public final class EtcdErrors {
     };
   }
 
-  private static StatusRuntimeException of(EtcdFailure.Reason reason) {
-    Status code =
-        switch (reason) {
-          case COMPACTED, FUTURE_REVISION, LEASE_TOO_LONG -> Status.OUT_OF_RANGE;
-          case LEASE_NOT_FOUND -> Status.NOT_FOUND;
-          case LEASE_EXISTS -> Status.FAILED_PRECONDITION;
-          case RESPONSE_TOO_LARGE, TOO_MANY_ACCOUNTS, TOO_MANY_LOGINS -> Status.RESOURCE_EXHAUSTED;
-          case MALFORMED,
-              TOO_MUCH_AT_ONCE,
-              KEY_NOT_FOUND,
-              EMPTY_KEY,
-              KEY_TOO_LONG,
-              VALUE_TOO_LONG,
-              VALUE_PROVIDED,
-              LEASE_PROVIDED,
-              TOO_MANY_OPERATIONS,
-              DUPLICATE_KEY,
-              INVALID_SORT,
-              USER_EMPTY,
-              ROLE_EMPTY,
-              AUTH_FAILED,
-              PERMISSION_NOT_GIVEN,
-              INVALID_AUTH_MANAGEMENT,
-              INVALID_PASSWORD_HASH,
-              PASSWORD_TOO_LONG ->
-              Status.INVALID_ARGUMENT;
-          case PERMISSION_DENIED -> Status.PERMISSION_DENIED;
-          case INVALID_AUTH_TOKEN -> Status.UNAUTHENTICATED;
-          case ROOT_USER_MISSING,
-              ROOT_ROLE_MISSING,
-              USER_EXISTS,
-              USER_NOT_FOUND,
-              ROLE_EXISTS,
-              ROLE_NOT_FOUND,
-              ROLE_NOT_GRANTED,
-              PERMISSION_NOT_GRANTED,
-              AUTH_NOT_ENABLED ->
-              Status.FAILED_PRECONDITION;
-        };
-    return code.withDescription(reason.text()).asRuntimeException();
+  private static Status statusOf(EtcdFailure.Reason reason) {
+    return switch (reason) {
+      case COMPACTED, FUTURE_REVISION, LEASE_TOO_LONG -> Status.OUT_OF_RANGE;
+      case LEASE_NOT_FOUND -> Status.NOT_FOUND;
+      case LEASE_EXISTS -> Status.FAILED_PRECONDITION;
+      case RESPONSE_TOO_LARGE, TOO_MANY_ACCOUNTS, TOO_MANY_LOGINS, QUOTA_EXCEEDED ->
+          Status.RESOURCE_EXHAUSTED;
+      case MALFORMED,
+          TOO_MUCH_AT_ONCE,
+          KEY_NOT_FOUND,
+          EMPTY_KEY,
+          KEY_TOO_LONG,
+          VALUE_TOO_LONG,
+          VALUE_PROVIDED,
+          LEASE_PROVIDED,
+          TOO_MANY_OPERATIONS,
+          DUPLICATE_KEY,
+          INVALID_SORT,
+          INVALID_DECLARATION,
+          USER_EMPTY,
+          ROLE_EMPTY,
+          AUTH_FAILED,
+          PERMISSION_NOT_GIVEN,
+          INVALID_AUTH_MANAGEMENT,
+          INVALID_PASSWORD_HASH,
+          PASSWORD_TOO_LONG ->
+          Status.INVALID_ARGUMENT;
+      case PERMISSION_DENIED -> Status.PERMISSION_DENIED;
+      case INVALID_AUTH_TOKEN -> Status.UNAUTHENTICATED;
+      case ROOT_USER_MISSING,
+          ROOT_ROLE_MISSING,
+          USER_EXISTS,
+          USER_NOT_FOUND,
+          ROLE_EXISTS,
+          ROLE_NOT_FOUND,
+          ROLE_NOT_GRANTED,
+          PERMISSION_NOT_GRANTED,
+          AUTH_NOT_ENABLED ->
+          Status.FAILED_PRECONDITION;
+    };
   }
 
   /** Formats the reason for cancelling a watch as etcd does. */

@@ -123,6 +123,7 @@ public final class EtcdPort implements Drainable, AutoCloseable {
                 new LockService(queue, queueKeys),
                 new ElectionService(state, queue, queueKeys, authenticator),
                 new InspectionService(state, store, context.usage()),
+                new QuotaService(state, commands),
                 new HealthStatusManager().getHealthService(),
                 ProtoReflectionServiceV1.newInstance())
             .map(

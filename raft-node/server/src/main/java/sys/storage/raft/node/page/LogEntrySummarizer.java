@@ -13,6 +13,7 @@ import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.LeaseGrantRequest;
 import sys.storage.raft.etcd.api.LeaseRevokeRequest;
 import sys.storage.raft.etcd.api.PutRequest;
+import sys.storage.raft.etcd.api.SetQuotaRequest;
 import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.CommandCodec;
@@ -103,6 +104,7 @@ final class LogEntrySummarizer {
       case TxnRequest _ -> entry(entry, "transaction");
       case CompactionRequest _ -> entry(entry, "compaction");
       case LeaseGrantRequest _, LeaseRevokeRequest _ -> entry(entry, "lease");
+      case SetQuotaRequest _ -> entry(entry, "other");
       default -> entry(entry, "users"); // An auth command, which may contain a password.
     };
   }

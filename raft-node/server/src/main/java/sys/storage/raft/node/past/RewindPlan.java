@@ -21,9 +21,9 @@ import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.node.etcdlink.StoreCalls;
-import sys.storage.raft.node.inspection.KeyText;
 import sys.storage.raft.node.inspection.PastKeys;
 import sys.storage.raft.node.standby.etcd.EtcdClient;
+import sys.storage.raft.node.state.command.KeyText;
 
 /**
  * The writes that make a prefix as it was. They wait in a file, because a rewind's own writes can

@@ -322,6 +322,7 @@ final class StreamConnection {
             switch (rejected.reason()) {
               case MALFORMED, FUTURE_REVISION -> Status.BAD_REQUEST;
               case SEQUENCE_TOO_OLD -> Status.OUTCOME_UNKNOWN;
+              case QUOTA_EXCEEDED -> Status.DISK_FULL;
               case TOO_MANY_CLIENTS -> Status.OVERLOADED;
               case UNAUTHENTICATED, FORBIDDEN -> Status.FORBIDDEN;
             };

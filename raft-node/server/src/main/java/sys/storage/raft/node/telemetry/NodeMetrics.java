@@ -190,6 +190,10 @@ public final class NodeMetrics {
     gauge("raft.revision", "Newest revision of the store", m -> m.state().revision());
     gauge("raft.keys", "Number of keys", _ -> state.size());
     gauge("raft.leases", "Leases that were granted", _ -> state.leaseCount());
+    gauge(
+        "raft.quota.used.ratio",
+        "Used share of the fullest quota of a prefix; 0 without quotas",
+        _ -> state.quotas().counters().mapToDouble(it -> it.status().share()).max().orElse(0));
     gauge("raft.state.bytes", "Memory used by keys and values", m -> m.state().memoryBytes());
     gauge("raft.history.bytes", "Memory used by the history", _ -> state.historyBytes());
     gauge(

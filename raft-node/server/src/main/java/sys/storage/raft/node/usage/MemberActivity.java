@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import sys.storage.raft.node.clientlog.RequestCounts;
-import sys.storage.raft.node.inspection.KeyText;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyRange;
+import sys.storage.raft.node.state.command.KeyText;
 
 /**
  * What only one member knows about its clients.

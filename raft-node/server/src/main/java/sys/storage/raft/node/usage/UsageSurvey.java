@@ -18,13 +18,13 @@ import sys.storage.raft.client.Problem;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.admin.PeerReports;
 import sys.storage.raft.node.clientlog.RequestCounts;
-import sys.storage.raft.node.inspection.KeyText;
 import sys.storage.raft.node.inspection.UsageReport;
 import sys.storage.raft.node.inspection.UsageScan;
 import sys.storage.raft.node.member.NodeBusyException;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.problem.ProblemException;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.command.KeyText;
 import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.store.Store;
 

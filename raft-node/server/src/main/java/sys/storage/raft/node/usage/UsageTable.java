@@ -1,10 +1,13 @@
 package sys.storage.raft.node.usage;
 
 import com.google.common.base.Strings;
+import com.google.protobuf.ByteString;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
+import sys.storage.raft.client.admin.QuotaStatus;
 import sys.storage.raft.node.inspection.UsageReport;
+import sys.storage.raft.node.state.command.KeyText;
 
 /** Prints a usage report for people. Names stand last, because they can have any length. */
 public final class UsageTable {
@@ -22,6 +25,10 @@ public final class UsageTable {
     }
     print(report.total(), "(total at revision %d)".formatted(report.revision()), out);
     out.println();
+    if (!report.quotas().isEmpty()) {
+      print(report.quotas(), out);
+      out.println();
+    }
     if (report.clients().isEmpty()) {
       out.println("No client completed a request meanwhile. To look for longer, pass --sample.");
       return;
@@ -38,6 +45,26 @@ public final class UsageTable {
           client.requestsPerSecond(),
           Strings.padEnd(client.address(), width, ' '),
           client.user().isEmpty() ? "-" : client.user());
+    }
+  }
+
+  public static void print(List<QuotaStatus> quotas, PrintWriter out) {
+    out.printf(
+        "%10s %10s %10s %9s %9s  %s%n",
+        "QUOTA USED", "KEYS", "MAX KEYS", "BYTES", "MAX BYTES", "PREFIX");
+    for (QuotaStatus quota : quotas) {
+      out.printf(
+          Locale.ROOT,
+          "%9.0f%% %,10d %10s %9s %9s  %s%s%n",
+          100 * quota.share(),
+          quota.keys(),
+          quota.maxKeys() == 0 ? "-" : String.format(Locale.ROOT, "%,d", quota.maxKeys()),
+          size(quota.bytes()),
+          quota.maxBytes() == 0 ? "-" : size(quota.maxBytes()),
+          quota.prefix(),
+          quota.user().isEmpty()
+              ? ""
+              : "  (RaftUser " + KeyText.of(ByteString.copyFromUtf8(quota.user())) + ")");
     }
   }
 

@@ -39,6 +39,18 @@ function prefixTable({ rows, rest, total }) {
   ]);
 }
 
+function quotaTables(quotas) {
+  if (!quotas.length) return [];
+  const outOf = (used, limit, text) => limit ? `${text(used)} of ${text(limit)}` : text(used);
+  const share = it => Math.max(it.maxKeys && it.keys / it.maxKeys, it.maxBytes && it.bytes / it.maxBytes);
+  return [usageTable(["Quota", "Used", "Keys", "Bytes"], quotas.map(it => [
+    it.prefix,
+    make("span", "bars", usageBar("data", Math.min(1, share(it)), 1)),
+    outOf(it.keys, it.maxKeys, count => count.toLocaleString("en")),
+    outOf(it.bytes, it.maxBytes, sizeText),
+  ]))];
+}
+
 function clientTable(clients) {
   if (!clients.length) return make("p", "faint", "No client completed a request meanwhile.");
   return usageTable(["Client", "Share", "Requests/s"], clients.map(it => [
@@ -60,7 +72,7 @@ async function countUsage(wanted) {
     trail = wanted;
     byId("up").hidden = trail.length === 1;
     byId("counted").textContent = [`${trail.at(-1) || "All keys"} at revision ${report.revision}.`, ...report.notes].join(" ");
-    byId("tables").replaceChildren(prefixTable(report), clientTable(report.clients));
+    byId("tables").replaceChildren(prefixTable(report), ...quotaTables(report.quotas), clientTable(report.clients));
   } catch (error) {
     byId("counted").textContent = `The count failed: ${error.message}.`;
   } finally {

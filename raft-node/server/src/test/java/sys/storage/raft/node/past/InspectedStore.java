@@ -94,16 +94,19 @@ final class InspectedStore implements AutoCloseable {
       auth.userGrantRole(AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(user).build());
     }
     auth.authEnable(AuthEnableRequest.getDefaultInstance());
-    for (String user : USERS) {
-      tokens.put(
-          user,
-          auth.authenticate(
-                  AuthenticateRequest.newBuilder().setName(user).setPassword("secret").build())
-              .getToken());
-    }
+    USERS.forEach(this::logIn);
     store = Files.createDirectories(directory.resolve("store"));
     archive = new RunningArchive(store, cluster.nodes().stream().map(TestNode::adminUri).toList());
     archiveAll();
+  }
+
+  void logIn(String user) {
+    tokens.put(
+        user,
+        AuthGrpc.newBlockingStub(leader)
+            .authenticate(
+                AuthenticateRequest.newBuilder().setName(user).setPassword("secret").build())
+            .getToken());
   }
 
   Channel as(String user) {

@@ -43,8 +43,8 @@ import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.node.Main;
-import sys.storage.raft.node.inspection.KeyText;
 import sys.storage.raft.node.inspection.UsageReport;
+import sys.storage.raft.node.state.command.KeyText;
 
 /**
  * Compares the three commands with reads and watches, after random writes, failovers and

@@ -11,6 +11,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raft.client.admin.UsersApi;
 import sys.storage.raft.client.tls.MemberCredentials;
 import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raft.client.tls.TlsMode;
@@ -106,6 +107,13 @@ public final class NodeTls implements AutoCloseable {
   /** Returns whether clients must present a certificate. */
   public boolean asksClients() {
     return identity.clientCertificates();
+  }
+
+  public UsersApi.ClientTrust clientTrust() {
+    LoadedTlsConfig present = identity;
+    return new UsersApi.ClientTrust(
+        present.clientCertificates(),
+        present.source().files().getOrDefault(TlsFiles.CLIENT_AUTHORITY, ""));
   }
 
   /** Returns the {@link TlsFiles#digest} of the files in use. */

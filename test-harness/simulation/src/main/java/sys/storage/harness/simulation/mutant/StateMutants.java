@@ -8,6 +8,7 @@ import java.util.List;
 import sys.storage.harness.mutation.Edit.CallGives;
 import sys.storage.harness.mutation.Edit.CallSkipped;
 import sys.storage.harness.mutation.Edit.CallsInstead;
+import sys.storage.harness.mutation.Edit.Returns;
 import sys.storage.harness.mutation.Mutant;
 
 /** Mutants of the state machine, in which an entry must have the same effect on every member. */
@@ -17,6 +18,42 @@ final class StateMutants {
 
   static List<Mutant> all() {
     return List.of(
+        mutant(
+            "a deletion leaves a quota's counters as they are",
+            "A tenant that has cleaned up is still refused.",
+            killedBy("QuotasCountTheirPrefix"),
+            server("state.keyspace.Keyspace", new CallSkipped("delete", "count"))),
+        mutant(
+            "a snapshot lacks the quotas",
+            "A member that restarts accepts writes which the others refuse.",
+            killedBy("QuotasCountTheirPrefix"),
+            server("state.format.SnapshotBody", new CallSkipped("readKeyspace", "setQuotas"))),
+        mutant(
+            "a new quota counts the former sizes of keys",
+            "Its counters then depend on when the member last loaded a snapshot.",
+            killedBy("QuotasCountTheirPrefix"),
+            server("state.keyspace.KeyRecordStore", new CallSkipped("put", "replaced"))),
+        mutant(
+            "the HTTP API ignores quotas",
+            "One writer can fill the store for all.",
+            killedBy("QuotasHold"),
+            server(
+                "state.execution.CommandExecutor", new CallGives("quotaRefusal", "isEmpty", true))),
+        mutant(
+            "existing keys can grow without a limit",
+            "One writer can fill the store with updates.",
+            killedBy("QuotasHold"),
+            server("state.quota.Quota", new Returns("slackBytes", 1L << 40))),
+        mutant(
+            "a prefix above its quota takes no write",
+            "A tenant cannot shrink its values.",
+            killedBy("ShrinkingAlwaysWorks"),
+            server("state.quota.Quota", new Returns("rises", true))),
+        mutant(
+            "a quota ignores the deletions of a transaction",
+            "A full tenant cannot replace one key with another.",
+            killedBy("ShrinkingAlwaysWorks"),
+            server("state.keyspace.QuotaCheck", new CallSkipped("refusal", "forEach"))),
         mutant(
             "each member keeps as much history as its process is set to",
             "A transaction that reads the past is then refused on some members, and its write is"

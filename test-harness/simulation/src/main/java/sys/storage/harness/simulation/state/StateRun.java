@@ -30,6 +30,8 @@ import sys.storage.raft.node.state.settings.ReplicatedSettings;
  *   <li>OldEntriesKeepTheirEffect: a transaction that earlier releases refuse for its size is
  *       refused at their feature levels.
  * </ul>
+ *
+ * <p>Each run ends with a {@link QuotaRun}.
  */
 public final class StateRun {
 
@@ -85,6 +87,7 @@ public final class StateRun {
     } finally {
       replicas.forEach(Replica::close);
     }
+    new QuotaRun(seed).run();
   }
 
   /**

@@ -139,7 +139,7 @@ public final class AccountChanges {
   private Accounts change(AuthUserChangePasswordRequest request) throws EtcdFailure {
     User user = user(request.getName());
     Optional<String> hash = user.passwordHash().map(_ -> request.getHashedPassword());
-    users.put(request.getName(), new User(hash, user.roles(), before.revision() + 1));
+    users.put(request.getName(), new User(hash, user.roles(), before.revision() + 1, user.owner()));
     return result();
   }
 

@@ -51,6 +51,11 @@ public record Accounts(
       new Accounts(
           false, 1, ByteString.EMPTY, Collections.emptySortedMap(), Collections.emptySortedMap());
 
+  /** The bits of a user's first byte. No user has an owner below feature level 13. */
+  private static final int HAS_PASSWORD = 1;
+
+  private static final int HAS_OWNER = 2;
+
   public Accounts {
     users = Collections.unmodifiableSortedMap(users);
     roles = Collections.unmodifiableSortedMap(roles);
@@ -96,7 +101,12 @@ public record Accounts(
   }
 
   private static void write(User user, DataOutputStream out) throws IOException {
-    out.writeBoolean(user.passwordHash().isPresent());
+    out.writeByte(
+        (user.passwordHash().isPresent() ? HAS_PASSWORD : 0)
+            | (user.owner().isEmpty() ? 0 : HAS_OWNER));
+    if (!user.owner().isEmpty()) {
+      write(user.owner(), out);
+    }
     if (user.passwordHash().isPresent()) {
       write(user.passwordHash().get(), out);
     }
@@ -142,13 +152,16 @@ public record Accounts(
   }
 
   private static User readUser(DataInputStream in) throws IOException {
-    Optional<String> hash = in.readBoolean() ? Optional.of(readText(in)) : Optional.empty();
+    int parts = in.readUnsignedByte();
+    String owner = (parts & HAS_OWNER) != 0 ? readText(in) : "";
+    Optional<String> hash =
+        (parts & HAS_PASSWORD) != 0 ? Optional.of(readText(in)) : Optional.empty();
     long since = in.readLong();
     SortedSet<String> roles = new TreeSet<>();
     for (int left = in.readInt(); left > 0; left--) {
       roles.add(readText(in));
     }
-    return new User(hash, roles, since);
+    return new User(hash, roles, since, owner);
   }
 
   private static String readText(DataInputStream in) throws IOException {

@@ -12,14 +12,20 @@ import java.util.TreeSet;
  * @param roles the names of the user's roles
  * @param since the revision of {@link Accounts} at which the user was created or the password was
  *     last changed. Any authentication from before that revision is invalid
+ * @param owner who has declared the user; empty if it was created through the etcd API
  */
-public record User(Optional<String> passwordHash, SortedSet<String> roles, long since) {
+public record User(
+    Optional<String> passwordHash, SortedSet<String> roles, long since, String owner) {
+
+  public User(Optional<String> passwordHash, SortedSet<String> roles, long since) {
+    this(passwordHash, roles, since, "");
+  }
 
   public User {
     roles = Collections.unmodifiableSortedSet(new TreeSet<>(roles));
   }
 
   User withRoles(SortedSet<String> changed) {
-    return new User(passwordHash, changed, since);
+    return new User(passwordHash, changed, since, owner);
   }
 }

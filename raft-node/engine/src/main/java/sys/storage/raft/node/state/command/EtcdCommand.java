@@ -1,5 +1,6 @@
 package sys.storage.raft.node.state.command;
 
+import com.google.common.primitives.Bytes;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
@@ -10,6 +11,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import sys.storage.raft.etcd.api.AuthDisableRequest;
 import sys.storage.raft.etcd.api.AuthEnableRequest;
@@ -23,19 +25,22 @@ import sys.storage.raft.etcd.api.AuthUserDeleteRequest;
 import sys.storage.raft.etcd.api.AuthUserGrantRoleRequest;
 import sys.storage.raft.etcd.api.AuthUserRevokeRoleRequest;
 import sys.storage.raft.etcd.api.CompactionRequest;
+import sys.storage.raft.etcd.api.DeclareUserRequest;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.LeaseGrantRequest;
 import sys.storage.raft.etcd.api.LeaseRevokeRequest;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.PutResponse;
+import sys.storage.raft.etcd.api.RemoveUserRequest;
 import sys.storage.raft.etcd.api.ResponseHeader;
+import sys.storage.raft.etcd.api.SetQuotaRequest;
 import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 
 /**
  * Encodes and decodes the commands of the etcd API, and their replies. A command is the version
  * byte 2, a byte for the kind, and the protobuf request. A reply is either the byte 0 and the
- * protobuf response, or the byte 1 and the number of a {@link Reason}.
+ * protobuf response, or the byte 1, the number of a {@link Reason} and any detail in UTF-8.
  */
 public final class EtcdCommand {
 
@@ -64,7 +69,10 @@ public final class EtcdCommand {
     ROLE_ADD(14, AuthRoleAddRequest.parser()),
     ROLE_DELETE(15, AuthRoleDeleteRequest.parser()),
     ROLE_GRANT_PERMISSION(16, AuthRoleGrantPermissionRequest.parser()),
-    ROLE_REVOKE_PERMISSION(17, AuthRoleRevokePermissionRequest.parser());
+    ROLE_REVOKE_PERMISSION(17, AuthRoleRevokePermissionRequest.parser()),
+    SET_QUOTA(18, SetQuotaRequest.parser()),
+    DECLARE_USER(19, DeclareUserRequest.parser()),
+    REMOVE_USER(20, RemoveUserRequest.parser());
 
     private final int number;
     private final Parser<? extends MessageLite> parser;
@@ -174,8 +182,10 @@ public final class EtcdCommand {
   }
 
   /** Encodes the reply to a refused command. */
-  public static byte[] reply(Reason reason) {
-    return new byte[] {REFUSED, (byte) reason.number()};
+  public static byte[] reply(EtcdFailure refusal) {
+    return Bytes.concat(
+        new byte[] {REFUSED, (byte) refusal.reason().number()},
+        refusal.detail().getBytes(StandardCharsets.UTF_8));
   }
 
   /**
@@ -185,7 +195,9 @@ public final class EtcdCommand {
    */
   public static int responseAt(byte[] reply) throws EtcdFailure {
     if (reply[0] == REFUSED) {
-      throw new EtcdFailure(Reason.of(reply[1]));
+      throw new EtcdFailure(
+          Reason.of(reply[1]),
+          new String(reply, HEAD_BYTES, reply.length - HEAD_BYTES, StandardCharsets.UTF_8));
     }
     return 1;
   }

@@ -7,9 +7,21 @@ public final class EtcdFailure extends Exception {
 
   private final Reason reason;
 
+  private final String detail;
+
   public EtcdFailure(Reason reason) {
-    super(reason.text(), null, false, false);
+    this(reason, "");
+  }
+
+  public EtcdFailure(Reason reason, String detail) {
+    super(detail.isEmpty() ? reason.text() : reason.text() + ": " + detail, null, false, false);
     this.reason = reason;
+    this.detail = detail;
+  }
+
+  /** What the message says after the reason's text. It may be empty. */
+  public String detail() {
+    return detail;
   }
 
   public Reason reason() {
@@ -64,7 +76,9 @@ public final class EtcdFailure extends Exception {
     INVALID_PASSWORD_HASH(
         36,
         "etcdserver: hashedPassword must be the Base64 form of a bcrypt hash with a cost of at most 14"),
-    TOO_MANY_LOGINS(37, "etcdserver: too many requests: too many logins are waiting");
+    TOO_MANY_LOGINS(37, "etcdserver: too many requests: too many logins are waiting"),
+    QUOTA_EXCEEDED(38, "etcdserver: mvcc: database space exceeded"),
+    INVALID_DECLARATION(39, "etcdserver: the quota or user cannot be set");
 
     private final int number;
     private final String text;

@@ -53,7 +53,9 @@ public sealed interface Outcome {
       /** Authentication is enabled, and the command has no user or has outdated credentials. */
       UNAUTHENTICATED,
       /** The user may not do this. */
-      FORBIDDEN
+      FORBIDDEN,
+      /** A prefix would grow beyond its quota. */
+      QUOTA_EXCEEDED
     }
   }
 }

@@ -121,6 +121,7 @@ public final class OutcomeCodec {
       case TOO_MANY_CLIENTS -> 3;
       case UNAUTHENTICATED -> 4;
       case FORBIDDEN -> 5;
+      case QUOTA_EXCEEDED -> 6;
     };
   }
 
@@ -132,6 +133,7 @@ public final class OutcomeCodec {
       case 3 -> Reason.TOO_MANY_CLIENTS;
       case 4 -> Reason.UNAUTHENTICATED;
       case 5 -> Reason.FORBIDDEN;
+      case 6 -> Reason.QUOTA_EXCEEDED;
       default -> throw new IllegalArgumentException("unknown reason " + code);
     };
   }

@@ -15,6 +15,7 @@ import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.AuthEnableResponse;
 import sys.storage.raft.etcd.api.CompactionRequest;
 import sys.storage.raft.etcd.api.CompactionResponse;
+import sys.storage.raft.etcd.api.DeclareUserRequest;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.DeleteRangeResponse;
 import sys.storage.raft.etcd.api.LeaseGrantRequest;
@@ -25,14 +26,18 @@ import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.PutResponse;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeResponse;
+import sys.storage.raft.etcd.api.RemoveUserRequest;
 import sys.storage.raft.etcd.api.RequestOp;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.etcd.api.ResponseOp;
+import sys.storage.raft.etcd.api.SetQuotaRequest;
+import sys.storage.raft.etcd.api.SetQuotaResponse;
 import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.etcd.api.TxnResponse;
 import sys.storage.raft.node.state.auth.AccountChanges;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.PermissionChecker;
+import sys.storage.raft.node.state.auth.Tenants;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdChecks;
 import sys.storage.raft.node.state.command.EtcdCommand;
@@ -85,7 +90,7 @@ public final class EtcdExecutor {
       }
       return reply;
     } catch (EtcdFailure refused) {
-      return EtcdCommand.reply(refused.reason());
+      return EtcdCommand.reply(refused);
     }
   }
 
@@ -95,6 +100,7 @@ public final class EtcdExecutor {
         EtcdChecks.check(put);
         checkLease(put); // As in etcd, a single put reports a missing lease before a missing key.
         checkPut(put);
+        EtcdQuotaCheck.check(put, keyspace);
         yield EtcdCommand.reply(put(put));
       }
       case DeleteRangeRequest deletion -> {
@@ -107,11 +113,15 @@ public final class EtcdExecutor {
         List<Boolean> path = new ArrayList<>();
         choose(txn, path);
         checkPath(txn, path.iterator(), new EtcdCommandDataBudget(keyspace, featureLevel));
+        EtcdQuotaCheck.check(txn, path.iterator(), keyspace);
         yield EtcdCommand.reply(txn(txn, path.iterator()).toBuilder().setHeader(header()).build());
       }
       case CompactionRequest compaction -> EtcdCommand.reply(compact(compaction));
       case LeaseGrantRequest lease -> EtcdCommand.reply(grant(lease));
       case LeaseRevokeRequest lease -> EtcdCommand.reply(revoke(lease));
+      case SetQuotaRequest quota -> change(tenants().after(quota));
+      case DeclareUserRequest user -> change(tenants().after(user));
+      case RemoveUserRequest user -> change(tenants().after(user));
       default -> {
         Accounts accounts = AccountChanges.apply(request, keyspace.rights().accounts());
         keyspace.setRights(new PermissionChecker(accounts));
@@ -120,6 +130,19 @@ public final class EtcdExecutor {
         yield EtcdCommand.reply(AuthEnableResponse.newBuilder().setHeader(header()).build());
       }
     };
+  }
+
+  private Tenants tenants() throws EtcdFailure {
+    if (!FeatureLevel.TENANTS.isActiveAt(featureLevel)) {
+      throw new EtcdFailure(Reason.MALFORMED); // Members of earlier releases answer the same.
+    }
+    return new Tenants(keyspace.rights().accounts(), keyspace.quotas().limits());
+  }
+
+  private byte[] change(Tenants tenants) {
+    keyspace.setRights(new PermissionChecker(tenants.accounts()));
+    keyspace.setQuotas(tenants.quotas());
+    return EtcdCommand.reply(SetQuotaResponse.newBuilder().setHeader(header()).build());
   }
 
   /** Returns the current revision, including this command's changes so far. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.Condition;
 import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.OperationResult;
@@ -16,6 +17,7 @@ import sys.storage.raft.node.state.command.Outcome.Rejected.Reason;
 import sys.storage.raft.node.state.command.Value;
 import sys.storage.raft.node.state.keyspace.Keyspace;
 import sys.storage.raft.node.state.keyspace.Leases;
+import sys.storage.raft.node.state.keyspace.QuotaCheck;
 
 /** Executes one command as one transaction: everything is checked before anything is changed. */
 final class CommandExecutor {
@@ -36,7 +38,26 @@ final class CommandExecutor {
             keyspace.revision(), i, found.map(KeyValue::withoutValue));
       }
     }
-    return executeAll(command.operations(), keyspace);
+    Optional<String> excess = quotaRefusal(command.operations(), keyspace);
+    return excess.isPresent()
+        ? new Outcome.Rejected(
+            keyspace.revision(), Reason.QUOTA_EXCEEDED, "database space exceeded: " + excess.get())
+        : executeAll(command.operations(), keyspace);
+  }
+
+  private static Optional<String> quotaRefusal(List<Operation> operations, Keyspace keyspace) {
+    if (keyspace.quotas().isEmpty()) {
+      return Optional.empty();
+    }
+    var check = new QuotaCheck(keyspace);
+    for (Operation operation : operations) {
+      switch (operation) {
+        case Operation.Put(Key key, Value value) -> check.put(key, value.bytes().length);
+        case Operation.Delete(Key key) -> check.delete(KeyRange.of(key));
+        case Operation.Get _, Operation.Compact _ -> {}
+      }
+    }
+    return check.refusal();
   }
 
   private static Optional<Outcome> refusal(List<Operation> operations, Keyspace keyspace) {

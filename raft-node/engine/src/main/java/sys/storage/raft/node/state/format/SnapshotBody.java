@@ -3,6 +3,8 @@ package sys.storage.raft.node.state.format;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -29,6 +31,7 @@ import sys.storage.raft.node.state.lineage.EtcdFindings;
 import sys.storage.raft.node.state.lineage.EtcdSource;
 import sys.storage.raft.node.state.lineage.KnownStandbys;
 import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.quota.Quota;
 import sys.storage.raft.node.state.settings.ClusterSecret;
 import sys.storage.raft.node.state.standby.PartialPrimarySnapshot;
 
@@ -39,8 +42,8 @@ import sys.storage.raft.node.state.standby.PartialPrimarySnapshot;
  * oldest revision (8), sessions (length (4) and data), four numbers that describe how much history
  * all members keep (8 each), the {@link Lineage}.
  *
- * <p>Parts follow, each starting with its kind (1): users and roles if there are any, leases, the
- * changes of the history in order, the keys in order, an end marker. The {@link
+ * <p>Parts follow, each starting with its kind (1): users and roles if there are any, quotas,
+ * leases, the changes of the history in order, the keys in order, an end marker. The {@link
  * PartialPrimarySnapshot} comes last.
  *
  * <p>Each older version lacks what the later ones add. Version 2 adds leases. Version 3 adds users.
@@ -49,7 +52,7 @@ import sys.storage.raft.node.state.standby.PartialPrimarySnapshot;
  * standbys. Version 7 ends the head with the revision of the last compaction by a client (8) and
  * the {@link RetainedHistory.Saved}, and its changes may begin before the oldest revision. Version
  * 8 appends the lineage's {@link EtcdSource} to the head: 1 followed by its value, or 0. Version 9
- * appends the {@link EtcdFindings} to that value.
+ * appends the {@link EtcdFindings} to that value, and adds quotas and the owners of users.
  */
 public final class SnapshotBody {
 
@@ -71,6 +74,7 @@ public final class SnapshotBody {
   private static final int KEY = 2;
   private static final int LEASE = 3;
   private static final int ACCOUNTS = 4;
+  private static final int QUOTA = 5;
 
   /**
    * The size limit for the encoded session table. The table normally takes at most about 50 MB. The
@@ -196,6 +200,13 @@ public final class SnapshotBody {
       if (!accounts.equals(Accounts.NONE)) {
         out.writeByte(ACCOUNTS);
         out.write(accounts.encode());
+      }
+    }
+
+    public void quotas(List<Quota> quotas) throws IOException {
+      for (Quota quota : quotas) {
+        out.writeByte(QUOTA);
+        quota.writeTo(out);
       }
     }
 
@@ -349,6 +360,7 @@ public final class SnapshotBody {
               head.revision,
               parts.size);
       keyspace.setRights(new PermissionChecker(parts.accounts));
+      keyspace.setQuotas(parts.quotas);
       return keyspace;
     } catch (IOException | RuntimeException failure) {
       parts.close();
@@ -365,6 +377,8 @@ public final class SnapshotBody {
   public interface Visitor {
     void accounts(Accounts accounts);
 
+    void quota(Quota quota);
+
     void lease(long id, long seconds) throws IOException;
 
     void change(HistoryRecord change) throws IOException;
@@ -377,6 +391,7 @@ public final class SnapshotBody {
     for (int kind = in.readUnsignedByte(); kind != END; kind = in.readUnsignedByte()) {
       switch (kind) {
         case ACCOUNTS -> visitor.accounts(Accounts.decode(in));
+        case QUOTA -> visitor.quota(Quota.readFrom(in));
         case LEASE -> visitor.lease(in.readLong(), in.readLong());
         case CHANGE -> visitor.change(readChange(head.version, in));
         case KEY ->
@@ -419,6 +434,7 @@ public final class SnapshotBody {
     private final ContentHash hash = new ContentHash();
     private final History history;
     private final Leases leases = new Leases();
+    private final List<Quota> quotas = new ArrayList<>();
     private final long firstChanged;
     private final long required;
     private final long historyRoom;
@@ -442,6 +458,9 @@ public final class SnapshotBody {
       if (kind == ACCOUNTS) {
         accounts = Accounts.decode(in);
         kind = in.readUnsignedByte();
+      }
+      for (; kind == QUOTA; kind = in.readUnsignedByte()) {
+        quotas.add(Quota.readFrom(in));
       }
       for (; kind == LEASE; kind = in.readUnsignedByte()) {
         leases.grant(in.readLong(), in.readLong());

@@ -25,8 +25,9 @@ record KeyRecord(long modRevision, long lastChange, Optional<KeyValue> live) {
   private static final int DELETED_BYTES = 16;
   private static final int VALUE_AT = 40;
 
-  static boolean isLive(OffHeapBlockStore blocks, int block) {
-    return blocks.isLongerThan(block, DELETED_BYTES);
+  /** Returns the length of the key and its value, or 0 for a tombstone. */
+  static int liveBytes(Key key, int encodedBytes) {
+    return encodedBytes == DELETED_BYTES ? 0 : key.bytes().length + encodedBytes - VALUE_AT;
   }
 
   /**

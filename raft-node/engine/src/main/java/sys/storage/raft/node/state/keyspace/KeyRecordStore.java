@@ -13,6 +13,7 @@ import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.offheap.KeyIndex;
 import sys.storage.raft.node.state.offheap.KeyTree;
 import sys.storage.raft.node.state.offheap.OffHeapBlockStore;
+import sys.storage.raft.node.state.quota.Amount;
 
 /**
  * The records of all keys, sorted by key and stored off-heap.
@@ -77,17 +78,18 @@ public final class KeyRecordStore implements AutoCloseable {
    */
   void put(Key key, OptionalInt block, KeyRecord written) {
     ByteBuffer encoded = written.encode(encoding);
-    boolean isLive = written.live().isPresent();
-    if (!isLive) {
+    int bytes = KeyRecord.liveBytes(key, encoded.position());
+    if (bytes == 0) {
       counts.deleted(key, written.modRevision());
     }
     if (block.isEmpty()) {
       index.add(key.bytes(), blocks.add(encoded.array(), encoded.position()));
-      counts.added(key, isLive, this);
+      counts.added(key, bytes, this);
       return;
     }
-    if (isLive != isLive(block.getAsInt())) {
-      counts.replaced(key, isLive);
+    int before = KeyRecord.liveBytes(key, blocks.length(block.getAsInt()));
+    if (bytes != before) {
+      counts.replaced(key, before, bytes);
     }
     blocks.set(block.getAsInt(), encoded.array(), encoded.position());
   }
@@ -102,7 +104,7 @@ public final class KeyRecordStore implements AutoCloseable {
   }
 
   /** Counts the live keys of a range that is not inverted. */
-  long count(KeyRange range) {
+  Amount count(KeyRange range) {
     return counts.count(range, this);
   }
 
@@ -118,8 +120,9 @@ public final class KeyRecordStore implements AutoCloseable {
     return KeyRecord.read(entry.key(), blocks, entry.block());
   }
 
-  boolean isLive(int block) {
-    return KeyRecord.isLive(blocks, block);
+  /** Returns the length of the key and its value, or 0 for a tombstone. */
+  int liveBytes(Entry entry) {
+    return KeyRecord.liveBytes(entry.key(), blocks.length(entry.block()));
   }
 
   /** Returns the entry of one key, if the key has one. A lookup is much cheaper than a scan. */
@@ -179,7 +182,7 @@ public final class KeyRecordStore implements AutoCloseable {
       ByteBuffer encoded =
           new KeyRecord(loaded.modRevision(), lastChange, Optional.of(loaded)).encode(encoding);
       tree.add(key.bytes(), blocks.add(encoded.array(), encoded.position()));
-      counts.loaded(key);
+      counts.loaded(key, loaded.bytes());
       keys++;
       keyBytes += key.bytes().length;
     }

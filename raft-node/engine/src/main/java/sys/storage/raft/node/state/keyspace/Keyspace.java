@@ -17,6 +17,8 @@ import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.HistoryRecord;
 import sys.storage.raft.node.state.history.HistoryRetention;
 import sys.storage.raft.node.state.history.RetainedHistory;
+import sys.storage.raft.node.state.quota.Quota;
+import sys.storage.raft.node.state.quota.Quotas;
 import sys.storage.raft.node.state.settings.ReplicatedSettings;
 
 /**
@@ -49,6 +51,7 @@ public final class Keyspace implements AutoCloseable {
   private long size;
   private long puts;
   private PermissionChecker rights = PermissionChecker.OF_ALL;
+  private Quotas quotas = Quotas.NONE;
 
   /** Creates an empty keyspace. */
   public Keyspace(HistoryLimits limits, HistoryRetention retention) {
@@ -117,6 +120,7 @@ public final class Keyspace implements AutoCloseable {
     RetainedHistory retained = compactor.retained().skippedTo(last);
     var following = new Keyspace(passed, retained, records, history, hash, leases, last, size);
     following.rights = rights;
+    following.quotas = quotas;
     following.puts = puts;
     return following;
   }
@@ -157,6 +161,21 @@ public final class Keyspace implements AutoCloseable {
     rights = changed;
   }
 
+  public Quotas quotas() {
+    return quotas;
+  }
+
+  /** Replaces all quotas, which must be sorted by prefix. {@link QuotaCheck} enforces them. */
+  public void setQuotas(List<Quota> limits) {
+    quotas = quotas.replacedBy(limits, records::count);
+  }
+
+  /** Returns the length of a key and its value, or 0 if the key does not exist. */
+  int bytesOf(Key key) {
+    Iterator<KeyRecordStore.Entry> found = records.only(key);
+    return found.hasNext() ? records.liveBytes(found.next()) : 0;
+  }
+
   /** Returns the off-heap memory of keys, values and history. */
   public long memoryBytes() {
     return records.memoryBytes()
@@ -176,7 +195,7 @@ public final class Keyspace implements AutoCloseable {
   }
 
   public long hash() {
-    return keysHash() + leases.hash() + rights.hash() + compactor.hash();
+    return keysHash() + leases.hash() + rights.hash() + compactor.hash() + quotas.hash();
   }
 
   public Optional<KeyValue> get(Key key) {
@@ -229,6 +248,7 @@ public final class Keyspace implements AutoCloseable {
     records.put(key, block, new KeyRecord(next, position, Optional.of(written)));
     before.ifPresentOrElse(hash::remove, () -> size++);
     hash.add(written);
+    quotas.count(key, before.isPresent() ? before.get().bytes() : 0, written.bytes());
     puts++;
     return before.isEmpty();
   }
@@ -272,6 +292,7 @@ public final class Keyspace implements AutoCloseable {
     records.put(key, block, new KeyRecord(revision + 1, position, Optional.empty()));
     leases.detach(before.get().lease(), key);
     hash.remove(before.get());
+    quotas.count(key, before.get().bytes(), 0);
     size--;
     return true;
   }
@@ -346,7 +367,7 @@ public final class Keyspace implements AutoCloseable {
    * @param at the history must hold all changes after this revision
    */
   public long count(KeyRange range, long at) {
-    return range.isEmpty() ? 0 : records.count(range) - countHistory.growthAfter(at, range);
+    return range.isEmpty() ? 0 : records.count(range).keys() - countHistory.growthAfter(at, range);
   }
 
   private Iterator<KeyRecordStore.Entry> entriesFrom(KeyRange range, Optional<Key> after) {

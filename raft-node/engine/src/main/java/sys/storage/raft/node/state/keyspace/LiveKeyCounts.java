@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyRange;
+import sys.storage.raft.node.state.quota.Amount;
 
 /**
- * Counts the live keys of a range without visiting them all. The sorted records are divided into
- * spans, each with a counter. A count reads records only in the spans at the two ends of its range.
+ * Counts the live keys of a range, and their bytes, without visiting them all. The sorted records
+ * are divided into spans, each with a counter. A count reads records only in the spans at the two
+ * ends of its range.
  *
  * <p>Any number of threads may read concurrently, provided that no thread writes.
  */
@@ -27,12 +29,19 @@ final class LiveKeyCounts {
     private final Key start;
     private int records;
     private int live;
+    private long bytes;
 
     /** No key of the span was deleted after this revision. */
     private long lastDeletion;
 
     private Span(Key start) {
       this.start = start;
+    }
+
+    /** A tombstone and an absent key have the size 0. */
+    private void count(int bytesBefore, int bytesAfter) {
+      live += Integer.signum(bytesAfter) - Integer.signum(bytesBefore);
+      bytes += bytesAfter - bytesBefore;
     }
   }
 
@@ -43,28 +52,27 @@ final class LiveKeyCounts {
   private final List<byte[]> starts = new ArrayList<>(List.of(LOWEST_KEY.bytes()));
 
   /** Notes a live key that is greater than all others. */
-  void loaded(Key key) {
+  void loaded(Key key, int bytes) {
     if (spans.getLast().records == SPAN_RECORDS) {
       insert(spans.size(), new Span(key));
     }
     spans.getLast().records++;
-    spans.getLast().live++;
+    spans.getLast().count(0, bytes);
   }
 
   /** Notes a record that has just been added to the store. */
-  void added(Key key, boolean isLive, KeyRecordStore store) {
+  void added(Key key, int bytes, KeyRecordStore store) {
     int index = indexOf(key);
     Span span = spans.get(index);
     span.records++;
-    span.live += isLive ? 1 : 0;
+    span.count(0, bytes);
     if (span.records == 2 * SPAN_RECORDS) {
       insert(index + 1, splitOff(span, store));
     }
   }
 
-  /** Notes that a tombstone has replaced a live key, or the reverse. */
-  void replaced(Key key, boolean isLive) {
-    spans.get(indexOf(key)).live += isLive ? 1 : -1;
+  void replaced(Key key, int bytesBefore, int bytesAfter) {
+    spans.get(indexOf(key)).count(bytesBefore, bytesAfter);
   }
 
   void deleted(Key key, long revision) {
@@ -95,48 +103,56 @@ final class LiveKeyCounts {
   }
 
   /** Counts the live keys of a range that is not inverted. */
-  long count(KeyRange range, KeyRecordStore store) {
+  Amount count(KeyRange range, KeyRecordStore store) {
     Key from = range.from().orElse(LOWEST_KEY);
     int first = indexOf(from);
     int last = range.to().map(this::indexOf).orElse(spans.size());
     if (first == last) {
       return countRecords(from, range.to().orElseThrow(), store);
     }
-    long keys = -countRecords(spans.get(first).start, from, store);
+    long keys = 0;
+    long bytes = 0;
     for (int i = first; i < last; i++) {
       keys += spans.get(i).live;
+      bytes += spans.get(i).bytes;
     }
-    return keys + range.to().map(to -> countRecords(spans.get(last).start, to, store)).orElse(0);
+    return new Amount(keys, bytes)
+        .minus(countRecords(spans.get(first).start, from, store))
+        .plus(
+            range
+                .to()
+                .map(to -> countRecords(spans.get(last).start, to, store))
+                .orElse(Amount.ZERO));
   }
 
-  private static int countRecords(Key from, Key to, KeyRecordStore store) {
-    int live = 0;
+  private static Amount countRecords(Key from, Key to, KeyRecordStore store) {
+    var sum = new Span(from);
     Iterator<KeyRecordStore.Entry> entries = store.from(from, true);
     while (entries.hasNext()) {
       KeyRecordStore.Entry entry = entries.next();
       if (entry.key().compareTo(to) >= 0) {
         break;
       }
-      live += store.isLive(entry.block()) ? 1 : 0;
+      sum.count(0, store.liveBytes(entry));
     }
-    return live;
+    return new Amount(sum.live, sum.bytes);
   }
 
   /** Shortens a span to its lower half, and returns the upper half. */
   private static Span splitOff(Span span, KeyRecordStore store) {
-    boolean allLive = span.live == span.records;
-    int live = 0;
+    var lower = new Span(span.start);
     Iterator<KeyRecordStore.Entry> entries = store.from(span.start, true);
     for (int i = 0; i < SPAN_RECORDS; i++) {
-      int block = entries.next().block();
-      live += allLive || store.isLive(block) ? 1 : 0;
+      lower.count(0, store.liveBytes(entries.next()));
     }
     var upper = new Span(entries.next().key());
     upper.records = span.records - SPAN_RECORDS;
-    upper.live = span.live - live;
+    upper.live = span.live - lower.live;
+    upper.bytes = span.bytes - lower.bytes;
     upper.lastDeletion = span.lastDeletion;
     span.records = SPAN_RECORDS;
-    span.live = live;
+    span.live = lower.live;
+    span.bytes = lower.bytes;
     return upper;
   }
 
@@ -149,6 +165,7 @@ final class LiveKeyCounts {
       Span span = spans.get(index);
       span.records += next.records;
       span.live += next.live;
+      span.bytes += next.bytes;
       span.lastDeletion = Math.max(span.lastDeletion, next.lastDeletion);
     }
   }

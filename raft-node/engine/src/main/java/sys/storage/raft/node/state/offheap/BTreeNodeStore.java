@@ -109,7 +109,7 @@ final class BTreeNodeStore implements Store {
     }
     dirty[slot] = new Dirty<>(record, serializer);
     dirtyRecids[slot] = recid;
-    if (growthBytes == 0 || (!wasDirty && blocks.isLongerThan((int) recid, MOST_CACHED_BYTES))) {
+    if (growthBytes == 0 || (!wasDirty && blocks.length((int) recid) > MOST_CACHED_BYTES)) {
       clean(slot);
     }
   }

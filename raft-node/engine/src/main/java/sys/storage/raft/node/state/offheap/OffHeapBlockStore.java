@@ -143,9 +143,13 @@ public final class OffHeapBlockStore implements AutoCloseable {
     return next == 0 ? bytes : withRest(bytes, next);
   }
 
-  /** Whether an array is longer than a length, which must be less than that of a part. */
-  public boolean isLongerThan(int number, int length) {
-    return header(number, LENGTH_AT) > length;
+  /** Returns the length of an array without copying it. */
+  public int length(int number) {
+    int length = 0;
+    for (int part = number; part != 0; part = header(part, NEXT_AT)) {
+      length += header(part, LENGTH_AT);
+    }
+    return length;
   }
 
   /** Returns a copy of at most {@code most} bytes from the start of an array's first part. */
@@ -159,11 +163,7 @@ public final class OffHeapBlockStore implements AutoCloseable {
   }
 
   private byte[] withRest(byte[] first, int second) {
-    int length = first.length;
-    for (int part = second; part != 0; part = header(part, NEXT_AT)) {
-      length += header(part, LENGTH_AT);
-    }
-    byte[] bytes = Arrays.copyOf(first, length);
+    byte[] bytes = Arrays.copyOf(first, first.length + length(second));
     int done = first.length;
     for (int part = second; part != 0; part = header(part, NEXT_AT)) {
       long location = numbers.locationOf(part);

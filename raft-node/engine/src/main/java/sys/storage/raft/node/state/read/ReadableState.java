@@ -7,6 +7,7 @@ import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.HistoryPins;
 import sys.storage.raft.node.state.history.HistoryRetention;
 import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.quota.Quotas;
 
 /**
  * What the APIs may do with the state: read and watch. This interface adds the state's status,
@@ -47,6 +48,9 @@ public interface ReadableState extends ReadableKeys, ReadableChanges, ReadableLe
    * data. Never blocks.
    */
   long memoryBytes();
+
+  /** The quotas and their counters. Never blocks. */
+  Quotas quotas();
 
   StateHash hash();
 

@@ -24,6 +24,7 @@ import sys.storage.raft.etcd.api.RequestOp;
 import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.node.state.StateDriver;
 import sys.storage.raft.node.state.command.EtcdCommand;
+import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.history.HistoryLimits;
@@ -31,7 +32,8 @@ import sys.storage.raft.node.state.settings.ReplicatedSettings;
 
 class EtcdCommandDataBudgetTest {
 
-  private static final byte[] TOO_LARGE = EtcdCommand.reply(Reason.TOO_MUCH_AT_ONCE);
+  private static final byte[] TOO_LARGE =
+      EtcdCommand.reply(new EtcdFailure(Reason.TOO_MUCH_AT_ONCE));
   private static final String LARGE = "v".repeat(1_000_000);
   private static final int LARGE_KEYS = 18;
 

@@ -1,4 +1,4 @@
-package sys.storage.raft.node.inspection;
+package sys.storage.raft.node.state.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -10,7 +10,6 @@ import java.nio.charset.CharsetDecoder;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import sys.storage.raft.node.state.command.Key;
 
 /** Writes any bytes as one line of visible text, which a user can pass back to a command. */
 public final class KeyText {
