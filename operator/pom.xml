@@ -22,6 +22,7 @@
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
+    <dependency><groupId>sys.storage</groupId><artifactId>raft-engine</artifactId><scope>test</scope></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>mutation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>kubernetes-model</artifactId><scope>test</scope></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>local-kubernetes</artifactId><scope>test</scope></dependency>

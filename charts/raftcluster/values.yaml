@@ -60,3 +60,7 @@ backupClaim:
   storageClassName: ""
   # The archive pod and the backup pods write at the same time, from any Kubernetes node.
   accessModes: [ReadWriteMany]
+
+# RaftUsers by name, each with the fields of its spec. For example:
+#   checkout: {prefixes: [{prefix: checkout/, quota: {bytes: 100Mi}}]}
+users: {}

@@ -1146,6 +1146,9 @@ spec:
             default:
               observedGeneration: -1
             properties:
+              caConfigMap:
+                description: "With TLS, the ConfigMap whose ca.crt verifies the members. It holds nothing else"
+                type: string
               clusterId:
                 description: Unique ID of the Raft cluster. The operator records it before it bootstraps the cluster
                 type: string
@@ -1191,6 +1194,9 @@ spec:
               dataMiB:
                 description: "MiB of memory that the data takes on each member, rounded up by a few percent. The operator refuses an update that leaves less"
                 type: integer
+              endpoint:
+                description: URL of the etcd API for clients in this Kubernetes cluster
+                type: string
               failureTolerance:
                 description: Number of healthy members that can fail without stopping writes
                 type: integer

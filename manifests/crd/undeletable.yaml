@@ -1,4 +1,4 @@
-# Deleting the CRD would delete every RaftCluster. This policy therefore keeps the CRD when
+# Deleting a CRD would delete every RaftCluster or RaftUser. This policy therefore keeps both when
 # `kubectl delete -k manifests` removes the operator. To delete the CRD too, see docs/start/install.md#removal.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -13,12 +13,12 @@ spec:
         apiVersions: ["*"]
         operations: [DELETE]
         resources: [customresourcedefinitions]
-        resourceNames: [raftclusters.storage.sys]
+        resourceNames: [raftclusters.storage.sys, raftusers.storage.sys]
   validations:
     - expression: "has(oldObject.metadata.annotations) && 'storage.sys/may-be-deleted' in oldObject.metadata.annotations"
       reason: Forbidden
       message: >-
-        the CRD is kept, because every RaftCluster would be deleted with it.
+        the CRD is kept, because every RaftCluster or RaftUser would be deleted with it.
         You can remove and reinstall the operator without deleting the CRD. To delete the CRD too, see "Removal" in docs/start/install.md
 ---
 apiVersion: admissionregistration.k8s.io/v1

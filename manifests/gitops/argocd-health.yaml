@@ -32,3 +32,18 @@ data:
     end
     local health = {Succeeded = "Healthy", Failed = "Degraded"}
     return {status = health[status.phase] or "Progressing", message = conditions.Complete.message}
+  resource.customizations.health.storage.sys_RaftUser: |
+    local status = obj.status or {}
+    local conditions = {Stalled = {}, Ready = {}}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    if status.observedGeneration ~= obj.metadata.generation then
+      return {status = "Progressing", message = "the operator has not seen this spec yet"}
+    elseif conditions.Stalled.status == "True" then
+      return {status = "Degraded", message = conditions.Stalled.message}
+    -- A sync must not wait for a cluster that is meant to be hibernated or a standby.
+    elseif conditions.Ready.status == "True" or conditions.Ready.reason == "ClusterInactive" then
+      return {status = "Healthy", message = conditions.Ready.message}
+    end
+    return {status = "Progressing", message = conditions.Ready.message}

@@ -18,3 +18,10 @@ spec:
         status.phase == 'Failed' ||
         status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True')
       current: status.phase == 'Succeeded'
+    - apiVersion: storage.sys/v1
+      kind: RaftUser
+      inProgress: has(metadata.deletionTimestamp) || !has(status.conditions)
+      failed: status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True')
+      # A sync must not wait for a cluster that is meant to be hibernated or a standby.
+      current: >-
+        status.conditions.exists(c, c.type == 'Ready' && (c.status == 'True' || c.reason == 'ClusterInactive'))

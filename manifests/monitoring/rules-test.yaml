@@ -256,3 +256,16 @@ tests:
         eval_time: 50m
         exp_samples:
           - {labels: '{alertname="RaftOperatorMissing"}', value: 1}
+  - name: a prefix fills its quota
+    interval: 1m
+    input_series:
+      - {series: 'raft_quota_used_ratio{namespace="n", raftcluster="demo", pod="demo-0"}', values: '0.5x10 0.95x10'}
+      - {series: 'raft_quota_used_ratio{namespace="n", raftcluster="demo", pod="demo-1"}', values: '0.5x10 0.95x10'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="RaftQuotaAlmostFull"}', value: 1}

@@ -136,6 +136,14 @@ spec:
             summary: "A client of {{ $labels.namespace }}/{{ $labels.raftcluster }} uses a certificate with less than a tenth of its lifetime left"
             runbook: docs/repair/alerts.md#raftclientcertificaterunsout
             runbook_url: docs/repair/alerts.md#raftclientcertificaterunsout
+        - alert: RaftQuotaAlmostFull
+          expr: max by (namespace, raftcluster) (raft_quota_used_ratio) > 0.9
+          for: 2m
+          labels: {severity: warning}
+          annotations:
+            summary: "A prefix of {{ $labels.raftcluster }} in {{ $labels.namespace }} uses {{ $value | humanizePercentage }} of its quota"
+            runbook: docs/repair/alerts.md#raftquotaalmostfull
+            runbook_url: docs/repair/alerts.md#raftquotaalmostfull
         - alert: RaftClocksDiffer
           expr: max by (namespace, raftcluster, pod, peer) (abs(raft_peer_clock_offset_seconds)) > 1
           for: 5m

@@ -48,6 +48,12 @@ rules:
   - apiGroups: [storage.sys]
     resources: [raftbackups/status]
     verbs: [patch]
+  - apiGroups: [storage.sys]
+    resources: [raftusers]
+    verbs: [get, list, watch]
+  - apiGroups: [storage.sys]
+    resources: [raftusers/status]
+    verbs: [patch]
   # Some API servers require this permission for owner references with blockOwnerDeletion.
   - apiGroups: [storage.sys]
     resources: [raftclusters/finalizers]
@@ -66,6 +72,10 @@ rules:
   # needs no permission to list them.
   - apiGroups: [""]
     resources: [secrets]
+    verbs: [get, create, patch, delete]
+  # To publish each cluster's CA.
+  - apiGroups: [""]
+    resources: [configmaps]
     verbs: [get, create, patch, delete]
   - apiGroups: [""]
     resources: [pods]

@@ -54,6 +54,13 @@ public record RaftClusterStatus(
             "Newest image with which a member has been ready. Backups and the archive use it")
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         String image,
+    @JsonPropertyDescription("URL of the etcd API for clients in this Kubernetes cluster")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        String endpoint,
+    @JsonPropertyDescription(
+            "With TLS, the ConfigMap whose ca.crt verifies the members. It holds nothing else")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        String caConfigMap,
     @JsonPropertyDescription("Current members, and the pods of joining or removed members")
         List<MemberStatus> members,
     @JsonPropertyDescription("Safety violations that the members detected in an unsafe mode")
@@ -103,6 +110,8 @@ public record RaftClusterStatus(
           0,
           "",
           "",
+          "",
+          "",
           List.of(),
           List.of(),
           StandbyState.NONE,
@@ -120,6 +129,8 @@ public record RaftClusterStatus(
     lastReconfigEndedAt = lastReconfigEndedAt == null ? "" : lastReconfigEndedAt;
     storageSize = storageSize == null ? "" : storageSize;
     image = image == null ? "" : image;
+    endpoint = endpoint == null ? "" : endpoint;
+    caConfigMap = caConfigMap == null ? "" : caConfigMap;
     members = members == null ? List.of() : List.copyOf(members);
     violations = violations == null ? List.of() : List.copyOf(violations);
     standby = standby == null ? StandbyState.NONE : standby;
@@ -160,6 +171,8 @@ public record RaftClusterStatus(
         failureTolerance,
         storageSize,
         image,
+        endpoint,
+        caConfigMap,
         members,
         violations,
         standby,

@@ -23,7 +23,10 @@ final class ApiPage {
 
   private ApiPage() {}
 
-  static String of(CustomResourceDefinition clusters, CustomResourceDefinition backups) {
+  static String of(
+      CustomResourceDefinition clusters,
+      CustomResourceDefinition backups,
+      CustomResourceDefinition users) {
     var page = new ApiPage();
     page.head(clusters, clusters.getSpec().getVersions().getFirst());
     page.resource(clusters);
@@ -35,6 +38,14 @@ final class ApiPage {
         `apiVersion: storage.sys/v1`, `kind: RaftBackup`. See [backup.md](../operate/backup.md) for how to use it.
         """);
     page.resource(backups);
+    page.page.append(
+        """
+
+        # The RaftUser resource
+
+        `apiVersion: storage.sys/v1`, `kind: RaftUser`. See [Connect an application](../use/applications.md) for how to use it.
+        """);
+    page.resource(users);
     return page.page.toString();
   }
 
@@ -105,6 +116,9 @@ final class ApiPage {
           .map(JsonNode::asText)
           .map(value -> value.isEmpty() ? "empty" : code(value))
           .collect(joining(", "));
+    }
+    if (Boolean.TRUE.equals(field.getXKubernetesIntOrString())) {
+      return "integer or string";
     }
     if (field.getItems() != null) {
       return "list of " + field.getItems().getSchema().getType() + "s";

@@ -75,6 +75,9 @@ final class Definition {
     if (resource == RaftCluster.class) {
       definition.getSpec().getVersions().forEach(Definition::finishCluster);
     }
+    if (resource == RaftUser.class) {
+      definition.getSpec().getVersions().forEach(Definition::finishUser);
+    }
     definition.getMetadata().setAnnotations(KEPT);
     return definition;
   }
@@ -95,6 +98,20 @@ final class Definition {
     field(root, "status")
         .setDefault(JsonNodeFactory.instance.objectNode().put("observedGeneration", -1));
     keyed(field(root, "status", "conditions"), "type");
+  }
+
+  private static void finishUser(CustomResourceDefinitionVersion version) {
+    List<String> columns = List.of("Cluster", "Ready", "Secret", "Quota", "Age", "Reason");
+    version
+        .getAdditionalPrinterColumns()
+        .sort(Comparator.comparingInt(it -> columns.indexOf(it.getName())));
+    JSONSchemaProps prefixes = field(version.getSchema().getOpenAPIV3Schema(), "spec", "prefixes");
+    keyed(prefixes, "prefix");
+    // YAML reads a size without a unit as a number.
+    JSONSchemaProps bytes = field(prefixes.getItems().getSchema(), "quota", "bytes");
+    bytes.setType(null);
+    bytes.setXKubernetesIntOrString(true);
+    bytes.setMinimum(1.0);
   }
 
   private static void finishCluster(CustomResourceDefinitionVersion version) {

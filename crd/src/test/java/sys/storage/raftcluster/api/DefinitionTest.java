@@ -22,10 +22,12 @@ class DefinitionTest {
 
   private final CustomResourceDefinition definition;
   private final CustomResourceDefinition backups;
+  private final CustomResourceDefinition users;
 
   DefinitionTest(@TempDir Path directory) throws IOException {
     definition = Definition.generate(RaftCluster.class, directory);
     backups = Definition.generate(RaftBackup.class, directory);
+    users = Definition.generate(RaftUser.class, directory);
   }
 
   /** The chart has a file of its own, because people copy its folder into their charts. */
@@ -34,11 +36,12 @@ class DefinitionTest {
   void theCheckedInDefinitionIsTheGeneratedOne(String folder) throws IOException {
     assertCheckedIn(folder + "/raftclusters.storage.sys.yaml", Definition.yaml(definition));
     assertCheckedIn(folder + "/raftbackups.storage.sys.yaml", Definition.yaml(backups));
+    assertCheckedIn(folder + "/raftusers.storage.sys.yaml", Definition.yaml(users));
   }
 
   @Test
   void theReferenceIsTheGeneratedOne() throws IOException {
-    assertCheckedIn("docs/reference/api.md", ApiPage.of(definition, backups));
+    assertCheckedIn("docs/reference/api.md", ApiPage.of(definition, backups, users));
   }
 
   private static void assertCheckedIn(String file, String generated) throws IOException {

@@ -20,11 +20,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.api.RaftUser;
 import sys.storage.raftcluster.operator.act.ActionExecutor;
 import sys.storage.raftcluster.operator.act.ApiServerWrites;
 import sys.storage.raftcluster.operator.act.OperatorEpoch;
-import sys.storage.raftcluster.operator.backup.BackupPrerequisites;
 import sys.storage.raftcluster.operator.backup.RaftBackupReconciler;
 import sys.storage.raftcluster.operator.backup.ScheduledBackups;
 import sys.storage.raftcluster.operator.deletion.ClusterFinalizer;
@@ -37,6 +38,9 @@ import sys.storage.raftcluster.operator.metrics.OperatorMetrics;
 import sys.storage.raftcluster.operator.observe.AdminClients;
 import sys.storage.raftcluster.operator.observe.MemberReports;
 import sys.storage.raftcluster.operator.observe.NodeObserver;
+import sys.storage.raftcluster.operator.users.ClusterAccessReconciler;
+import sys.storage.raftcluster.operator.users.RaftUserReconciler;
+import sys.storage.raftcluster.operator.users.UserStores;
 
 /** The running operator. */
 public final class RaftOperator implements AutoCloseable {
@@ -68,6 +72,7 @@ public final class RaftOperator implements AutoCloseable {
   private final AtomicBoolean closing = new AtomicBoolean();
   private final Operator operator;
   private final MemberReports members;
+  private final UserStores userStores;
   private final TerminatingNamespaceCleanup dying;
   private final KubernetesClient client;
   private final OperatorOptions options;
@@ -94,6 +99,7 @@ public final class RaftOperator implements AutoCloseable {
             Clock.systemUTC(),
             UUID::randomUUID);
     members = reconciliation.reports();
+    userStores = new UserStores(members, nodes, epoch, Clock.systemUTC());
     operator = new Operator(overrider -> configure(overrider, client, options));
     operator.register(
         new RaftClusterReconciler(
@@ -132,9 +138,12 @@ public final class RaftOperator implements AutoCloseable {
    * @throws io.javaoperatorsdk.operator.OperatorException when the API cannot be watched
    */
   public void start() {
-    if (BackupPrerequisites.arePossible(
-        client, options.namespaces().stream().findFirst().orElse(""))) {
+    String namespace = options.namespaces().stream().findFirst().orElse("");
+    if (InstalledResources.canList(client, RaftBackup.class, namespace)) {
       makeBackups();
+    }
+    if (InstalledResources.canList(client, RaftUser.class, namespace)) {
+      manageUsers();
     }
     operator.start();
     started.set(true);
@@ -160,6 +169,20 @@ public final class RaftOperator implements AutoCloseable {
         overrider -> {
           configure(overrider, ScheduledBackups.NAME, options);
           overrider.withGenerationAware(false).withOnUpdateFilter(ScheduledBackups::isConcerned);
+        });
+  }
+
+  private void manageUsers() {
+    operator.register(
+        new RaftUserReconciler(client, userStores, Clock.systemUTC()),
+        overrider -> configure(overrider, RaftUserReconciler.NAME, options));
+    operator.register(
+        new ClusterAccessReconciler(client, userStores),
+        overrider -> {
+          configure(overrider, ClusterAccessReconciler.NAME, options);
+          overrider
+              .withGenerationAware(false)
+              .withOnUpdateFilter(ClusterAccessReconciler::isConcerned);
         });
   }
 

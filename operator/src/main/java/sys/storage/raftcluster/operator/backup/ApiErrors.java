@@ -3,7 +3,7 @@ package sys.storage.raftcluster.operator.backup;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
 /** Turns the errors of calls to the API server into text for conditions. */
-final class ApiErrors {
+public final class ApiErrors {
 
   private ApiErrors() {}
 
@@ -15,7 +15,7 @@ final class ApiErrors {
   }
 
   /** Returns the API server's own words if there are any. */
-  static String quote(RuntimeException error) {
+  public static String quote(RuntimeException error) {
     return error instanceof KubernetesClientException refusal
             && refusal.getStatus() != null
             && refusal.getStatus().getMessage() != null

@@ -160,7 +160,8 @@ public final class Reconciliation {
     DesiredState desired = SpecReader.of(cluster);
     Instant askedAt = clock.instant();
     Observation seen = observer.observe(StatusReader.of(statusOf(cluster)), objects);
-    reports.saw(cluster, new MemberReports.Answers(askedAt, seen.answering().toList()));
+    reports.saw(
+        cluster, new MemberReports.Answers(askedAt, seen.answering().toList(), Optional.of(seen)));
     Action action = Planner.plan(desired, seen, clock.instant());
     return new ReportInputs(
         cluster, desired, seen, action, new Outcome.Pending(), identities.get(), clock.instant());

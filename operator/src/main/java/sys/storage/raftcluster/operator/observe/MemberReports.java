@@ -11,7 +11,7 @@ import sys.storage.raftcluster.api.RaftCluster;
 
 /**
  * What the members of each cluster last said about themselves. The main controller asks them every
- * few seconds, and the backup controller reads the answers here. Thread-safe.
+ * few seconds, and the controllers for backups and users read the answers here. Thread-safe.
  */
 public final class MemberReports {
 
@@ -24,8 +24,13 @@ public final class MemberReports {
    * The answers of one round.
    *
    * @param askedAt when the round began
+   * @param seen also says how to reach the members
    */
-  public record Answers(Instant askedAt, List<NodeStatus> members) {}
+  public record Answers(Instant askedAt, List<NodeStatus> members, Optional<Observation> seen) {
+    public Answers(Instant askedAt, List<NodeStatus> members) {
+      this(askedAt, members, Optional.empty());
+    }
+  }
 
   /** Records a round. */
   public void saw(RaftCluster cluster, Answers answers) {

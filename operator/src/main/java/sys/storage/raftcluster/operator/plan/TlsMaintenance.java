@@ -23,8 +23,10 @@ final class TlsMaintenance {
    */
   static Optional<Action> next(Observation seen) {
     ObservedTls tls = seen.workload().tls();
-    if (tls.wrong().containsKey(TlsSecret.AUTHORITY)) {
-      return Optional.of(new Action.KeepCertificates(TlsSecret.AUTHORITY, tls.stage()));
+    for (TlsSecret authority : List.of(TlsSecret.AUTHORITY, TlsSecret.USER_AUTHORITY)) {
+      if (tls.wrong().containsKey(authority)) {
+        return Optional.of(new Action.KeepCertificates(authority, tls.stage()));
+      }
     }
     TlsStage next = tls.stage().next(tls.asked(), tls.template(), pods(seen));
     if (tls.givenUp().containsKey(TlsSecret.MEMBERS)) {

@@ -11,7 +11,13 @@ import java.util.stream.Stream;
  * cannot report a reason that the manual lacks.
  */
 public sealed interface Reason
-    permits HealthReason, ProgressReason, TlsReason, AuthReason, StandbyReason, BackupReason {
+    permits HealthReason,
+        ProgressReason,
+        TlsReason,
+        AuthReason,
+        StandbyReason,
+        BackupReason,
+        UserReason {
 
   /**
    * A reason's entry in the manual.
@@ -34,7 +40,9 @@ public sealed interface Reason
     return text().equals(condition.getReason());
   }
 
-  /** Every reason. A few texts occur twice, because they mean something else for a backup. */
+  /**
+   * Every reason. A few texts occur twice, because they mean something else for a backup or a user.
+   */
   static Stream<Reason> all() {
     return Stream.<Reason[]>of(
             HealthReason.values(),
@@ -42,7 +50,8 @@ public sealed interface Reason
             TlsReason.values(),
             AuthReason.values(),
             StandbyReason.values(),
-            BackupReason.values())
+            BackupReason.values(),
+            UserReason.values())
         .flatMap(Stream::of);
   }
 

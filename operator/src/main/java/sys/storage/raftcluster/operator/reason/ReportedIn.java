@@ -83,6 +83,9 @@ public enum ReportedIn {
           + " `MODE` column then shows `UNSAFE`."),
   COMPLETE("Complete", "This condition of a RaftBackup says whether the backup has been taken."),
   VERIFIED("Verified", "A RaftBackup gets this second condition once a drill has tested it."),
+  RAFT_USER(
+      "RaftUser",
+      "A [RaftUser](../use/applications.md) has the condition `Ready` and those for tools that wait, all with the same reason. The operator checks each user every 15 s."),
   EVENTS(
       "Events",
       "Besides these events, the operator emits a warning with the reason of"

@@ -151,6 +151,7 @@ public final class ActionDescriptions {
 
   private static String text(TlsSecret secret, TlsStage stage) {
     return switch (secret) {
+      case USER_AUTHORITY -> "maintaining the certificate authority for RaftUsers";
       case AUTHORITY ->
           "maintain the CA of the members' certificate, or remove a CA that is no longer used";
       case MEMBERS ->
@@ -166,6 +167,7 @@ public final class ActionDescriptions {
   static String kind(TlsSecret secret) {
     return switch (secret) {
       case AUTHORITY -> "Secret of the certificate authority";
+      case USER_AUTHORITY -> "Secret of the certificate authority for RaftUsers";
       case MEMBERS -> "Secret of the members' certificate";
     };
   }

@@ -19,6 +19,7 @@ import sys.storage.raftcluster.api.MemberStatus;
 import sys.storage.raftcluster.api.Phase;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.ReconfigStep;
+import sys.storage.raftcluster.operator.observe.ClientEndpoint;
 import sys.storage.raftcluster.operator.observe.DataSize;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.RecordedStatus;
@@ -70,6 +71,8 @@ public final class StatusReport {
         situation.map(s -> QuorumArithmetic.tolerance(s.configuration(), s.live())).orElse(0),
         MinimumVolumeSize.size(it),
         provenImage(it),
+        ClientEndpoint.of(it.cluster(), it.seen()),
+        before.caConfigMap(),
         situation.map(s -> members(it, s)).orElse(before.members()),
         violations(it),
         StandbyReport.of(it).state(),

@@ -107,7 +107,8 @@ public final class WaitConditions {
     return OUTAGE.stream().anyMatch(reason -> reason.matches(old));
   }
 
-  private Condition condition(String type, String status, SpecState state) {
+  /** Returns a condition that keeps the time of its last transition. */
+  public Condition condition(String type, String status, SpecState state) {
     Instant since =
         old(type)
             .filter(old -> old.getStatus().equals(status))
@@ -119,7 +120,7 @@ public final class WaitConditions {
         .withStatus(status)
         .withReason(state.reason().text())
         .withMessage(
-            type.equals(UP_TO_DATE) || !status.equals(FALSE)
+            !Set.of(RECONCILING, STALLED).contains(type) || !status.equals(FALSE)
                 ? state.text()
                 : "see the UpToDate condition")
         .withLastTransitionTime(since.toString())

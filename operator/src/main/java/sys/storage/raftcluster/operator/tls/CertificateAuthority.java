@@ -7,6 +7,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
@@ -38,7 +39,7 @@ import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raft.client.tls.UnusableFileException;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 
-/** Signs the certificates of one cluster's members. */
+/** Signs the certificates of one cluster's members, or those of its users. */
 record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
 
   /** The name of the entry that holds the private key in the authority's Secret. */
@@ -103,44 +104,78 @@ record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
 
   /** Generates a key and signs one certificate for all members of the cluster. */
   MemberKeyMaterial sign(String cluster, List<String> names, Instant now) {
+    return sign(new X500Principal("CN=%s members".formatted(cluster)), names, now);
+  }
+
+  /** Generates a key and signs its certificate. Without host names, only a client can use it. */
+  MemberKeyMaterial sign(X500Principal subject, List<String> names, Instant now) {
     KeyPair keys = keys();
     try {
       var builder =
-          builder(
-              certificate.getSubjectX500Principal(),
-              new X500Principal("CN=%s members".formatted(cluster)),
-              keys,
-              now,
-              MEMBER_LIFETIME);
+          builder(certificate.getSubjectX500Principal(), subject, keys, now, MEMBER_LIFETIME);
       builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
       builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
       builder.addExtension(
           Extension.extendedKeyUsage,
           false,
-          new ExtendedKeyUsage(
-              new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth}));
+          names.isEmpty()
+              ? new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth)
+              : new ExtendedKeyUsage(
+                  new KeyPurposeId[] {
+                    KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth
+                  }));
       builder.addExtension(
           Extension.authorityKeyIdentifier,
           false,
           new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(certificate));
-      builder.addExtension(
-          Extension.subjectAlternativeName,
-          false,
-          new GeneralNames(
-              names.stream()
-                  .map(CertificateAuthority::alternativeName)
-                  .toArray(GeneralName[]::new)));
+      if (!names.isEmpty()) {
+        builder.addExtension(
+            Extension.subjectAlternativeName,
+            false,
+            new GeneralNames(
+                names.stream()
+                    .map(CertificateAuthority::alternativeName)
+                    .toArray(GeneralName[]::new)));
+      }
       return new MemberKeyMaterial(
           List.of(sign(builder, key)), keys.getPrivate(), List.of(certificate));
     } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
       throw new IllegalStateException(
-          "the certificate of %s cannot be signed".formatted(cluster), e);
+          "the certificate of %s cannot be signed".formatted(subject), e);
     }
   }
 
   private static GeneralName alternativeName(String host) {
     return new GeneralName(
         IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host);
+  }
+
+  Instant createdAt() {
+    return certificate.getNotBefore().toInstant().plus(EARLIER);
+  }
+
+  /**
+   * A certificate is renewed with a third of its lifetime left, which leaves time to fix errors.
+   */
+  static boolean isFresh(X509Certificate certificate, Instant now) {
+    Instant start = certificate.getNotBefore().toInstant();
+    Instant end = certificate.getNotAfter().toInstant();
+    return !now.isBefore(start)
+        && now.isBefore(end.minus(Duration.between(start, end).dividedBy(3)));
+  }
+
+  static boolean hasSigned(X509Certificate authority, X509Certificate certificate) {
+    PublicKey signer = authority.getPublicKey();
+    return SignatureCache.holds(() -> verifies(signer, certificate), signer, certificate);
+  }
+
+  private static boolean verifies(PublicKey signer, X509Certificate certificate) {
+    try {
+      certificate.verify(signer);
+      return true;
+    } catch (GeneralSecurityException e) {
+      return false;
+    }
   }
 
   Map<String, String> texts() {

@@ -1,9 +1,6 @@
 package sys.storage.raftcluster.operator.tls;
 
-import java.security.GeneralSecurityException;
-import java.security.PublicKey;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import sys.storage.raft.client.tls.CertificateNames;
@@ -51,8 +48,6 @@ sealed interface CertificateSource {
   record Own(CertificateAuthority authority, MemberHostNames hosts, Instant now)
       implements CertificateSource {
 
-    private static final int PARTS = 3;
-
     @Override
     public List<X509Certificate> authorities() {
       return List.of(authority.certificate());
@@ -63,32 +58,12 @@ sealed interface CertificateSource {
       return List.of();
     }
 
-    /**
-     * A certificate is renewed with a third of its lifetime left, which leaves time to fix errors.
-     */
     @Override
     public boolean isContentWith(MemberKeyMaterial held) {
-      Instant start = held.certificate().getNotBefore().toInstant();
-      Duration third = Duration.between(start, held.notAfter()).dividedBy(PARTS);
-      return !now.isBefore(start)
-          && now.isBefore(held.notAfter().minus(third))
-          && isSignedHere(held.certificate())
+      return CertificateAuthority.isFresh(held.certificate(), now)
+          && CertificateAuthority.hasSigned(authority.certificate(), held.certificate())
           && hosts.signed().stream()
               .allMatch(name -> CertificateNames.cover(held.certificate(), name));
-    }
-
-    private boolean isSignedHere(X509Certificate certificate) {
-      PublicKey signer = authority.certificate().getPublicKey();
-      return SignatureCache.holds(() -> verifies(signer, certificate), signer, certificate);
-    }
-
-    private static boolean verifies(PublicKey signer, X509Certificate certificate) {
-      try {
-        certificate.verify(signer);
-        return true;
-      } catch (GeneralSecurityException e) {
-        return false;
-      }
     }
 
     @Override

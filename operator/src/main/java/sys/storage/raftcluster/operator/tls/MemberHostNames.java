@@ -19,7 +19,7 @@ public record MemberHostNames(Names names, String namespace) {
     return "%s.%s.%s.svc".formatted(pod, names.peerService(), namespace);
   }
 
-  private String clients() {
+  public String clients() {
     return "%s.%s.svc".formatted(names.clientService(), namespace);
   }
 

@@ -17,24 +17,31 @@ import sys.storage.raftcluster.operator.workload.Ownership;
  */
 public record TlsObjects(
     Optional<Secret> authority,
+    Optional<Secret> userAuthority,
     Optional<Secret> members,
     Optional<Secret> given,
     List<String> taken) {
 
   public static final TlsObjects NONE =
-      new TlsObjects(Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+      new TlsObjects(
+          Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), List.of());
 
   public static TlsObjects read(KubernetesClient client, RaftCluster cluster) {
     var names = new Names(cluster.getMetadata().getName());
     Optional<Secret> authority = secret(client, cluster, TlsSecret.AUTHORITY.nameIn(names));
     Optional<Secret> members = secret(client, cluster, TlsSecret.MEMBERS.nameIn(names));
+    Optional<Secret> userAuthority =
+        members.isPresent() || cluster.getSpec().tls().asked()
+            ? secret(client, cluster, TlsSecret.USER_AUTHORITY.nameIn(names))
+            : Optional.empty();
     return new TlsObjects(
         authority.filter(it -> !Ownership.isForeign(cluster, it)),
+        userAuthority.filter(it -> !Ownership.isForeign(cluster, it)),
         members.filter(it -> !Ownership.isForeign(cluster, it)),
         Optional.of(cluster.getSpec().tls().secretName())
             .filter(name -> !name.isEmpty())
             .flatMap(name -> secret(client, cluster, name)),
-        Stream.of(authority, members)
+        Stream.of(authority, userAuthority, members)
             .flatMap(Optional::stream)
             .filter(it -> Ownership.isForeign(cluster, it))
             .map(it -> "Secret " + it.getMetadata().getName())
@@ -51,13 +58,14 @@ public record TlsObjects(
   public Optional<Secret> get(TlsSecret which) {
     return switch (which) {
       case AUTHORITY -> authority;
+      case USER_AUTHORITY -> userAuthority;
       case MEMBERS -> members;
     };
   }
 
   /** Returns the Secrets that the operator has created. */
   public List<Secret> own() {
-    return Stream.of(authority, members).flatMap(Optional::stream).toList();
+    return Stream.of(authority, userAuthority, members).flatMap(Optional::stream).toList();
   }
 
   /** Says only which Secrets exist, so that their contents never appear in a log. */

@@ -3,6 +3,7 @@ package sys.storage.raftcluster.operator.tls;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -117,6 +118,14 @@ public final class TlsSecretContents {
   public Optional<Secret> wanted(TlsSecret which, TlsStage stage) {
     return switch (which) {
       case AUTHORITY -> authority(stage).map(this::secret);
+      case USER_AUTHORITY ->
+          asked.clientCertificates()
+              ? Optional.of(
+                  filled(
+                      empty(which),
+                      UserCertificates.wanted(hosts.names().cluster(), found.userAuthority(), now)
+                          .texts()))
+              : Optional.empty();
       case MEMBERS ->
           stage == TlsStage.OFF ? Optional.empty() : next().map(it -> secret(it, stage));
     };
@@ -130,7 +139,7 @@ public final class TlsSecretContents {
     Optional<Secret> wanted = wanted(which, stage);
     Optional<Secret> present = found.get(which);
     if (wanted.isEmpty()) {
-      return present.filter(_ -> which == TlsSecret.AUTHORITY).map(_ -> "no longer needed");
+      return present.filter(_ -> which != TlsSecret.MEMBERS).map(_ -> "no longer needed");
     }
     if (present.isEmpty()) {
       return Optional.of("missing");
@@ -214,7 +223,7 @@ public final class TlsSecretContents {
   }
 
   private Secret secret(CertificateRotation rotation, TlsStage stage) {
-    var texts = new TreeMap<>(rotation.files().texts());
+    var texts = new TreeMap<>(trustingUsers(rotation.files()).texts());
     texts.put(TlsFiles.MODE, stage.mode().wireName());
     texts.put(
         TlsFiles.CLIENT_CERTIFICATES,
@@ -227,11 +236,29 @@ public final class TlsSecretContents {
     return filled(secret, texts);
   }
 
+  private MemberKeyMaterial trustingUsers(MemberKeyMaterial files) {
+    var trusted = new LinkedHashSet<>(files.clientAuthorities());
+    found
+        .userAuthority()
+        .flatMap(UserCertificates::of)
+        .ifPresent(
+            it -> {
+              if (source.isEmpty()) {
+                // The files are the present ones then, which have the former authorities too.
+                trusted.removeIf(it::isOfSameCluster);
+              }
+              trusted.addAll(
+                  it.trusted(
+                      shown().map(MemberKeyMaterial::clientAuthorities).orElse(List.of()), now));
+            });
+    return files.trustingClientsOf(List.copyOf(trusted));
+  }
+
   private Secret empty(TlsSecret which) {
     var objects = new DesiredObjects(cluster, Optional.empty());
     String name = which.nameIn(hosts.names());
     // The clients of retained data trust this CA, and may have certificates from it.
-    return which == TlsSecret.AUTHORITY && cluster.getSpec().retainStorage()
+    return which != TlsSecret.MEMBERS && cluster.getSpec().retainStorage()
         ? objects.retainedSecret(name)
         : objects.secret(name);
   }

@@ -47,6 +47,15 @@ public record Names(String cluster) {
     return cluster + "-raft-authority";
   }
 
+  /** The Secret with the key that signs the certificates of RaftUsers. */
+  public String userAuthoritySecret() {
+    return cluster + "-raft-user-authority";
+  }
+
+  public String caConfigMap() {
+    return cluster + "-raft-ca";
+  }
+
   public String of(ManagedObject managedObject) {
     return switch (managedObject) {
       case ADMIN_SECRET -> adminSecret();

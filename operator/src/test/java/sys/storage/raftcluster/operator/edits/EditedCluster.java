@@ -75,14 +75,16 @@ public final class EditedCluster {
    * What an API server serves that has the resource; one for all clusters, as its rules take a
    * second to compile.
    */
-  public static ResourceTypes types(JsonNode definition) {
+  public static ResourceTypes types(JsonNode... definitions) {
     var types = new ResourceTypes(BuiltInTypes.all());
     var api = new ResourceApi(new ObjectStore(1), types);
-    api.create(
-        api.type("customresourcedefinitions"),
-        "",
-        (ObjectNode) definition.deepCopy(),
-        WriteOptions.by("setup"));
+    for (JsonNode definition : definitions) {
+      api.create(
+          api.type("customresourcedefinitions"),
+          "",
+          (ObjectNode) definition.deepCopy(),
+          WriteOptions.by("setup"));
+    }
     return types;
   }
 

@@ -24,6 +24,7 @@ import sys.storage.raftcluster.operator.act.KubernetesWrites;
 import sys.storage.raftcluster.operator.edits.BackupStory;
 import sys.storage.raftcluster.operator.edits.EditedCluster;
 import sys.storage.raftcluster.operator.edits.Story;
+import sys.storage.raftcluster.operator.edits.UserStory;
 import sys.storage.raftcluster.operator.model.Broken;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
@@ -100,6 +101,29 @@ class EditsTest {
     }
     System.out.printf(
         "edits: %,d seeds with backups, each true condition had its evidence%n", stories);
+  }
+
+  @Test
+  void aUserIsReadyOnlyIfItCanLogIn(@TempDir Path volumes) throws Exception {
+    for (long seed = SEED; seed < SEED + Math.ceilDiv(SEQUENCES, 100); seed++) {
+      try (var story = new UserStory(volumes, types, seed)) {
+        story.begin();
+        for (int chapter = 0; chapter < 20; chapter++) {
+          story.chapter();
+        }
+      } catch (RuntimeException | AssertionError e) {
+        throw new IllegalStateException(
+            "make test-edits EDITS_SEED=%d SEQUENCES=1".formatted(seed), e);
+      }
+    }
+  }
+
+  @Test
+  void aUsersCertificateIsRenewedWithoutAGap(@TempDir Path volumes) throws Exception {
+    try (var story = new UserStory(volumes, types, SEED)) {
+      story.begin();
+      story.renewCertificates();
+    }
   }
 
   @Test

@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.loop;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import java.io.IOException;
@@ -7,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import sys.storage.harness.kubernetes.resource.ResourceTypes;
 import sys.storage.raftcluster.operator.act.ActionExecutor;
 import sys.storage.raftcluster.operator.act.KubernetesWrites;
@@ -14,6 +16,7 @@ import sys.storage.raftcluster.operator.deletion.ClusterFinalizer;
 import sys.storage.raftcluster.operator.edits.EditedCluster;
 import sys.storage.raftcluster.operator.metrics.OperatorMetrics;
 import sys.storage.raftcluster.operator.observe.AdminClients;
+import sys.storage.raftcluster.operator.observe.MemberReports;
 import sys.storage.raftcluster.operator.observe.NodeObserver;
 
 /** The operator without threads and sockets, and the resource as an API server serves it. */
@@ -22,22 +25,31 @@ public final class TestOperator {
   private TestOperator() {}
 
   public static RaftClusterReconciler of(KubernetesWrites writes, AdminClients nodes, Clock clock) {
+    return of(writes, nodes, clock, _ -> {});
+  }
+
+  /** Also hands over what the other controllers read. */
+  public static RaftClusterReconciler of(
+      KubernetesWrites writes, AdminClients nodes, Clock clock, Consumer<MemberReports> reports) {
     var drawn = new AtomicLong();
-    return new RaftClusterReconciler(
+    var reconciliation =
         new Reconciliation(
             new NodeObserver(nodes, Runnable::run),
             new ActionExecutor(writes, nodes, () -> 1),
             writes,
             clock,
-            () -> new UUID(1, drawn.incrementAndGet())),
-        new ClusterFinalizer(writes, clock),
-        new OperatorMetrics(),
-        clock);
+            () -> new UUID(1, drawn.incrementAndGet()));
+    reports.accept(reconciliation.reports());
+    return new RaftClusterReconciler(
+        reconciliation, new ClusterFinalizer(writes, clock), new OperatorMetrics(), clock);
   }
 
   public static ResourceTypes types() throws IOException {
-    return EditedCluster.types(
-        new ObjectMapper(new YAMLFactory())
-            .readTree(Path.of("../manifests/crd/raftclusters.storage.sys.yaml").toFile()));
+    return EditedCluster.types(definition("raftclusters"), definition("raftusers"));
+  }
+
+  private static JsonNode definition(String plural) throws IOException {
+    return new ObjectMapper(new YAMLFactory())
+        .readTree(Path.of("../manifests/crd/" + plural + ".storage.sys.yaml").toFile());
   }
 }

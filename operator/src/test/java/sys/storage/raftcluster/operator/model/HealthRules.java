@@ -21,15 +21,10 @@ import org.luaj.vm2.lib.jse.JsePlatform;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 
 /** Runs the rules in {@code manifests/gitops}, as Argo CD and Flux do. Thread-safe. */
-final class HealthRules {
+public final class HealthRules {
   private static final Path FILES = Path.of(System.getProperty("project.root"), "manifests/gitops");
 
   private static final Globals LUA = JsePlatform.standardGlobals();
-  private static final LuaValue ARGO_CD =
-      LUA.load(
-          read("argocd-health.yaml")
-              .at("/data/resource.customizations.health.storage.sys_RaftCluster")
-              .asText());
 
   private static final Cel CEL =
       CelFactory.plannerCelBuilder()
@@ -38,15 +33,35 @@ final class HealthRules {
           .addVar("spec", SimpleType.DYN)
           .addVar("status", SimpleType.DYN)
           .build();
-  private static final CelRuntime.Program IN_PROGRESS = expression("inProgress");
-  private static final CelRuntime.Program FAILED = expression("failed");
-  private static final CelRuntime.Program CURRENT = expression("current");
+  private static final HealthRules CLUSTER = new HealthRules("RaftCluster", 0);
+  public static final HealthRules USER = new HealthRules("RaftUser", 2);
 
   /** The model has millions of states, but few that differ in what a rule can see. */
   private static final Map<Map<String, Object>, List<ToolVerdict>> KNOWN =
       new ConcurrentHashMap<>();
 
-  private HealthRules() {}
+  private final LuaValue argoCd;
+  private final CelRuntime.Program inProgress;
+  private final CelRuntime.Program failed;
+  private final CelRuntime.Program current;
+
+  private HealthRules(String kind, int position) {
+    argoCd =
+        LUA.load(
+            read("argocd-health.yaml")
+                .at("/data/resource.customizations.health.storage.sys_" + kind)
+                .asText());
+    inProgress = expression(position + "/inProgress");
+    failed = expression(position + "/failed");
+    current = expression(position + "/current");
+  }
+
+  /**
+   * Returns the verdicts of Argo CD and of Flux on a resource whose status is of its generation.
+   */
+  public List<ToolVerdict> of(Map<String, Object> resource) {
+    return List.of(argoCd(argoCd, resource), flux(resource));
+  }
 
   /** Returns the verdicts of Argo CD and of Flux. */
   static List<ToolVerdict> of(long generation, int replicas, RaftClusterStatus status) {
@@ -65,12 +80,16 @@ final class HealthRules {
                         .toList()));
     // Flux compares the generations itself.
     return KNOWN.computeIfAbsent(
-        resource, it -> List.of(argoCd(it), behind == 0 ? flux(it) : ToolVerdict.IN_PROGRESS));
+        resource,
+        it ->
+            List.of(
+                argoCd(CLUSTER.argoCd, it),
+                behind == 0 ? CLUSTER.flux(it) : ToolVerdict.IN_PROGRESS));
   }
 
-  private static synchronized ToolVerdict argoCd(Map<String, Object> resource) {
+  private static synchronized ToolVerdict argoCd(LuaValue rule, Map<String, Object> resource) {
     LUA.set("obj", toLua(resource));
-    return switch (ARGO_CD.call().get("status").tojstring()) {
+    return switch (rule.call().get("status").tojstring()) {
       case "Healthy" -> ToolVerdict.CURRENT;
       case "Degraded" -> ToolVerdict.FAILED;
       case "Progressing" -> ToolVerdict.IN_PROGRESS;
@@ -92,15 +111,15 @@ final class HealthRules {
     };
   }
 
-  private static ToolVerdict flux(Map<String, Object> resource) {
+  private ToolVerdict flux(Map<String, Object> resource) {
     try {
-      if ((Boolean) IN_PROGRESS.eval(resource)) {
+      if ((Boolean) inProgress.eval(resource)) {
         return ToolVerdict.IN_PROGRESS;
       }
-      if ((Boolean) FAILED.eval(resource)) {
+      if ((Boolean) failed.eval(resource)) {
         return ToolVerdict.FAILED;
       }
-      return (Boolean) CURRENT.eval(resource) ? ToolVerdict.CURRENT : ToolVerdict.IN_PROGRESS;
+      return (Boolean) current.eval(resource) ? ToolVerdict.CURRENT : ToolVerdict.IN_PROGRESS;
     } catch (CelException e) {
       throw new AssertionError(e);
     }
@@ -109,7 +128,7 @@ final class HealthRules {
   private static CelRuntime.Program expression(String name) {
     try {
       return CEL.createProgram(
-          CEL.compile(read("flux-health.yaml").at("/spec/healthCheckExprs/0/" + name).asText())
+          CEL.compile(read("flux-health.yaml").at("/spec/healthCheckExprs/" + name).asText())
               .getAst());
     } catch (CelException e) {
       throw new AssertionError(e);

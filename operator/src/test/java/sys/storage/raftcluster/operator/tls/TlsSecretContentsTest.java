@@ -48,15 +48,19 @@ class TlsSecretContentsTest {
 
   private void put(TlsSecret which, Optional<Secret> secret) {
     objects =
-        which == TlsSecret.AUTHORITY
-            ? new TlsObjects(secret, objects.members(), objects.given(), List.of())
-            : new TlsObjects(objects.authority(), secret, objects.given(), List.of());
+        new TlsObjects(
+            which == TlsSecret.AUTHORITY ? secret : objects.authority(),
+            which == TlsSecret.USER_AUTHORITY ? secret : objects.userAuthority(),
+            which == TlsSecret.MEMBERS ? secret : objects.members(),
+            objects.given(),
+            List.of());
   }
 
   private void give(MemberKeyMaterial files) {
     objects =
         new TlsObjects(
             objects.authority(),
+            objects.userAuthority(),
             objects.members(),
             Optional.of(Pki.secret(files.texts())),
             List.of());

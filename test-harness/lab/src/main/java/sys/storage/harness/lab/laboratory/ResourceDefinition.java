@@ -20,7 +20,8 @@ public final class ResourceDefinition {
   private static final List<Path> FILES =
       List.of(
           Path.of("manifests/crd/raftclusters.storage.sys.yaml"),
-          Path.of("manifests/crd/raftbackups.storage.sys.yaml"));
+          Path.of("manifests/crd/raftbackups.storage.sys.yaml"),
+          Path.of("manifests/crd/raftusers.storage.sys.yaml"));
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final String FIELD_MANAGER = "raftcluster-lab";
 

@@ -48,7 +48,8 @@ public final class UserAuthority {
    * @return texts by the names of their files
    */
   public Map<String, String> sign(String cluster, Instant at) {
-    var objects = new TlsObjects(authority, Optional.empty(), Optional.empty(), List.of());
+    var objects =
+        new TlsObjects(authority, Optional.empty(), Optional.empty(), Optional.empty(), List.of());
     Secret signed =
         new TlsSecretContents(selfSigned(cluster), objects, at)
             .wanted(TlsSecret.MEMBERS, TlsStage.REQUIRED)

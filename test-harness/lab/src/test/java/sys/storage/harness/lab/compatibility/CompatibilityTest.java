@@ -43,7 +43,7 @@ final class CompatibilityTest {
   @Test
   void flagsAndVariablesRemain() throws IOException {
     CommandLine member =
-        sys.storage.raft.node.Main.commandLine("etcd", "usage", "changes", "rewind");
+        sys.storage.raft.node.Main.commandLine("etcd", "usage", "changes", "rewind", "quota");
     BackupCommands.addTo(member, "backup");
     assertKept(
         "flags",

@@ -43,7 +43,7 @@ final class ConfigurationPageTest {
   @Test
   void thePageListsEveryFlag() throws IOException {
     CommandLine member =
-        sys.storage.raft.node.Main.commandLine("etcd", "usage", "changes", "rewind");
+        sys.storage.raft.node.Main.commandLine("etcd", "usage", "changes", "rewind", "quota");
     BackupCommands.addTo(member, "backup");
     GeneratedPage.assertCurrent(
         "configuration.md",

@@ -47,6 +47,9 @@ class RightsTest {
   private static final String MADE_ANEW =
       "an object that others have changed so that it cannot be changed back is made anew";
 
+  private static final String USERS = "not every cluster has RaftUsers";
+  private static final String TLS = "only a cluster with TLS has a CA to publish";
+
   private static final String BACKUPS =
       "not every cluster has backups, which pods of their own carry";
 
@@ -65,6 +68,12 @@ class RightsTest {
               "delete raftclusters of storage.sys",
               "when the definition is deleted, a second deletion says that pods and disks stay"),
           Map.entry("patch persistentvolumes", "healing keeps a volume if retainStorage is set"),
+          Map.entry("get raftusers of storage.sys", USERS),
+          Map.entry("patch raftusers/status of storage.sys", USERS),
+          Map.entry("get configmaps", TLS),
+          Map.entry("create configmaps", TLS),
+          Map.entry("patch configmaps", TLS),
+          Map.entry("delete configmaps", TLS),
           Map.entry("create pods", BACKUPS),
           Map.entry("get raftbackups of storage.sys", BACKUPS),
           Map.entry("create raftbackups of storage.sys", BACKUPS),

@@ -62,7 +62,7 @@ final class OverloadTest {
   private static final String FIXED_SEEDS = "4,49,62,652855328";
 
   /** The fixed seeds send these requests only once. Other seeds also draw crowds of them. */
-  private static final Pattern LATER_TYPES = Pattern.compile("Inspection[.]|/usage");
+  private static final Pattern LATER_TYPES = Pattern.compile("Inspection[.]|Quota[.]|/usage");
 
   @TestFactory
   Stream<DynamicTest> noMixOfRequestsEndsAMemberOrStarvesASmallPut(@TempDir Path root) {

@@ -218,7 +218,8 @@ public final class ResourceApi {
             admission.complete(type, merged);
             return finish(type, live.get(), part, merged, options);
           }
-          Json.child(merged, "metadata").put("name", name);
+          // As in Kubernetes, a version is a condition only for an object that exists.
+          Json.child(merged, "metadata").put("name", name).remove("resourceVersion");
           admission.complete(type, merged);
           admission.prepareCreate(type, namespace, merged);
           admission.validate(type, merged, Optional.empty());

@@ -1,0 +1,103 @@
+package sys.storage.raftcluster.operator.users;
+
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import sys.storage.raft.client.tls.TlsFiles;
+import sys.storage.raftcluster.api.RaftUser;
+import sys.storage.raftcluster.operator.observe.ClientEndpoint;
+import sys.storage.raftcluster.operator.tls.MemberKeyMaterial;
+import sys.storage.raftcluster.operator.workload.Digest;
+import sys.storage.raftcluster.operator.workload.SecretTexts;
+
+/** The Secret from which an application takes everything that it needs to connect. */
+record UserSecret(RaftUser user) {
+  static final String PASSWORD = "password";
+
+  private static final String LABEL = "storage.sys/user";
+
+  /** The variables for etcdctl expect the files here. */
+  private static final String MOUNT_PATH = "/etc/raft-user/";
+
+  String name() {
+    return user.getMetadata().getName() + "-raft-user";
+  }
+
+  /** The label counts too, because a tool that restores a namespace drops the owner references. */
+  boolean owns(Secret secret) {
+    String name = user.getMetadata().getName();
+    List<OwnerReference> owners = secret.getMetadata().getOwnerReferences();
+    return owners.isEmpty()
+        ? name.equals(secret.getMetadata().getLabels().get(LABEL))
+        : owners.stream()
+            .anyMatch(it -> it.getKind().equals(user.getKind()) && it.getName().equals(name));
+  }
+
+  Secret build(
+      UserStore store, Optional<String> password, Optional<MemberKeyMaterial> certificate) {
+    var texts = new TreeMap<String, String>();
+    String endpoint = ClientEndpoint.of(store.cluster(), store.seen());
+    texts.put("endpoints", endpoint);
+    texts.put("ETCDCTL_ENDPOINTS", endpoint);
+    texts.put("username", user.getMetadata().getName());
+    password.ifPresent(
+        it -> {
+          texts.put(PASSWORD, it);
+          texts.put("ETCDCTL_USER", user.getMetadata().getName());
+          texts.put("ETCDCTL_PASSWORD", it);
+        });
+    if (ClientEndpoint.usesTls(store.seen())) {
+      store
+          .seen()
+          .workload()
+          .tls()
+          .access()
+          .identity()
+          .ifPresent(it -> addFile(texts, "ETCDCTL_CACERT", TlsFiles.AUTHORITY, it));
+      certificate.ifPresent(
+          it -> {
+            addFile(texts, "ETCDCTL_CERT", TlsFiles.CERTIFICATE, it);
+            addFile(texts, "ETCDCTL_KEY", TlsFiles.KEY, it);
+          });
+    }
+    texts.replaceAll((_, text) -> SecretTexts.encode(text));
+    return new SecretBuilder()
+        .withMetadata(metadata(texts.keySet()))
+        .withType("Opaque")
+        .withData(texts)
+        .build();
+  }
+
+  private static void addFile(
+      Map<String, String> texts, String variable, String file, MemberKeyMaterial from) {
+    texts.put(file, Objects.requireNonNull(from.texts().get(file)));
+    texts.put(variable, MOUNT_PATH + file);
+  }
+
+  private ObjectMeta metadata(Set<String> keys) {
+    var annotations = new TreeMap<>(user.getSpec().secretAnnotations());
+    // The digest makes the Secret differ when an entry or an annotation must go.
+    annotations.put("storage.sys/entries", Digest.of(keys + " " + annotations.keySet()));
+    return new ObjectMetaBuilder()
+        .withName(name())
+        .withNamespace(user.getMetadata().getNamespace())
+        .addToLabels(LABEL, user.getMetadata().getName())
+        .withAnnotations(annotations)
+        .addNewOwnerReference()
+        .withApiVersion(user.getApiVersion())
+        .withKind(user.getKind())
+        .withName(user.getMetadata().getName())
+        .withUid(user.getMetadata().getUid())
+        .withController(true)
+        .endOwnerReference()
+        .build();
+  }
+}

@@ -1,0 +1,155 @@
+package sys.storage.raftcluster.operator.users;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import sys.storage.raft.client.Answer;
+import sys.storage.raft.client.Problem;
+import sys.storage.raft.client.admin.AdminRequest;
+import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raft.client.admin.UsersApi;
+import sys.storage.raftcluster.api.PrefixSpec;
+import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.api.RaftUser;
+import sys.storage.raftcluster.operator.act.OperatorEpoch;
+import sys.storage.raftcluster.operator.observe.AdminClients;
+import sys.storage.raftcluster.operator.observe.Observation;
+import sys.storage.raftcluster.operator.observe.ObservedPod;
+import sys.storage.raftcluster.operator.reason.UserReason;
+
+/** The admin calls for the users of one cluster. */
+record UserStore(RaftCluster cluster, Observation seen, AdminClients nodes, OperatorEpoch epoch) {
+  /**
+   * Makes the store's user match the resource, and returns once the cluster serves it.
+   *
+   * @param password as in {@link AdminRequest.DeclareUser}
+   */
+  UsersApi.Declared declare(RaftUser user, Optional<String> password) throws Obstacle {
+    NodeStatus leader = leader();
+    UsersApi.Declared declared =
+        require(
+            at(leader)
+                .declareUser(
+                    new AdminRequest.DeclareUser(
+                        leader.clusterId().orElseThrow(),
+                        operatorEpoch(leader),
+                        user.getMetadata().getName(),
+                        ownerPrefix(leader) + user.getMetadata().getUid(),
+                        password,
+                        user.getSpec().prefixes().stream().map(UserStore::prefix).toList())));
+    if (cluster.getSpec().auth().asked() && !declared.authEnabled()) {
+      throw waiting("it has not enabled authentication yet");
+    }
+    if (seen.pods().values().stream().noneMatch(ObservedPod::ready)) {
+      throw waiting("none of its members is ready");
+    }
+    return declared;
+  }
+
+  /** Returns the owners of the users that this cluster's RaftUsers have declared, by name. */
+  Map<String, String> ownUsers() throws Obstacle {
+    NodeStatus leader = leader();
+    var owners = new TreeMap<>(require(at(leader).declaredUsers()).owners());
+    owners.values().removeIf(owner -> !owner.startsWith(ownerPrefix(leader)));
+    return owners;
+  }
+
+  void remove(String user, String owner) throws Obstacle {
+    NodeStatus leader = leader();
+    var _ =
+        require(
+            at(leader)
+                .removeUser(
+                    new AdminRequest.RemoveUser(
+                        leader.clusterId().orElseThrow(), operatorEpoch(leader), user, owner)));
+  }
+
+  /** Asks each member that answers how it treats client certificates. */
+  List<UsersApi.ClientTrust> clientTrust() throws Obstacle {
+    var all = new ArrayList<UsersApi.ClientTrust>();
+    for (NodeStatus member : seen.active().toList()) {
+      all.add(require(at(member).clientTrust()));
+    }
+    if (all.isEmpty()) {
+      throw waiting("none of its members answers");
+    }
+    return all;
+  }
+
+  /**
+   * The users in a copy of another cluster must stay although they have no RaftUser here. The name
+   * tells a restored copy from the original. A standby at another site can have the same name, but
+   * its promotion raises the epoch, which is 0 or 1 until the first promotion.
+   */
+  private String ownerPrefix(NodeStatus leader) {
+    long promotions = Math.max(0, leader.standby().map(StandbyStatus::epoch).orElse(0L) - 1);
+    return "%s/%s/%d/"
+        .formatted(
+            cluster.getMetadata().getNamespace(), cluster.getMetadata().getName(), promotions);
+  }
+
+  /**
+   * The count of a new Lease starts again, and an idle cluster gets no other call to notice that.
+   */
+  private long operatorEpoch(NodeStatus leader) {
+    if (epoch.getAsLong() < leader.operatorEpoch()) {
+      var _ = epoch.raiseAbove(leader.operatorEpoch());
+    }
+    return epoch.getAsLong();
+  }
+
+  private NodeStatus leader() throws Obstacle {
+    NodeStatus leader =
+        seen.leader()
+            .asOptional()
+            .filter(_ -> seen.recorded().bootstrapped())
+            .orElseThrow(() -> waiting("it has no leader"));
+    if (cluster.getSpec().replicaOf().asked()
+        || leader.standby().filter(it -> !it.role().equals(StandbyStatus.PRIMARY)).isPresent()) {
+      throw new Obstacle(
+          UserReason.CLUSTER_INACTIVE,
+          "the cluster has the users of its primary until it is promoted");
+    }
+    return leader;
+  }
+
+  private UsersApi at(NodeStatus member) {
+    String address = seen.podOf(member.member().id()).flatMap(ObservedPod::address).orElseThrow();
+    return (UsersApi) seen.workload().reach(nodes).at(address);
+  }
+
+  private <T> T require(Answer<T> answer) throws Obstacle {
+    return switch (answer) {
+      case Answer.Ok<T>(T value) -> value;
+      case Answer.Unreachable<T>(String why) -> throw waiting(why);
+      case Answer.Refused<T>(Problem problem) ->
+          throw switch (problem.type()) {
+            case Problem.FORBIDDEN, Problem.BAD_REQUEST, Problem.TOO_LARGE ->
+                new Obstacle(UserReason.USER_REFUSED, problem.detail());
+            case Problem.NOT_FOUND ->
+                new Obstacle(
+                    UserReason.UPGRADE_NEEDED,
+                    "RaftUsers need members that are newer than 0.4.0: update spec.image of the RaftCluster");
+            default -> waiting(problem.detail());
+          };
+    };
+  }
+
+  private Obstacle waiting(String why) {
+    return new Obstacle(
+        UserReason.WAITING_FOR_CLUSTER,
+        "waiting for the RaftCluster %s: %s".formatted(cluster.getMetadata().getName(), why));
+  }
+
+  private static UsersApi.Prefix prefix(PrefixSpec spec) {
+    return new UsersApi.Prefix(
+        spec.prefix(),
+        spec.access() != PrefixSpec.Access.WRITE,
+        spec.access() != PrefixSpec.Access.READ,
+        spec.quota().keys(),
+        spec.quota().maxBytes());
+  }
+}
