@@ -31,6 +31,10 @@ final class Retries<T> {
   private final Function<Throwable, Optional<RetryableRefusal.Why>> refusal;
   private final long firstTerm;
   private long sinceNanos;
+
+  /** When a leader last refused an attempt as overloaded. Until then, the request had a leader. */
+  private long leaderSeenNanos;
+
   private boolean restarted;
 
   /**
@@ -49,6 +53,7 @@ final class Retries<T> {
     this.refusal = refusal;
     this.firstTerm = leaderTerm.getAsLong();
     this.sinceNanos = scheduler.nanos();
+    this.leaderSeenNanos = sinceNanos;
   }
 
   CompletableFuture<T> run() {
@@ -60,12 +65,17 @@ final class Retries<T> {
     if (!restarted && leaderTerm.getAsLong() > firstTerm) {
       // A frozen leader may have used up the wait. Its successor must get a chance too.
       restarted = true;
+      leaderSeenNanos = scheduler.nanos();
       sinceNanos = scheduler.nanos();
     }
     boolean overloaded = why.equals(Optional.of(RetryableRefusal.Why.OVERLOADED));
     // Large writes take turns for as long as a request waits for memory.
     Duration limit = overloaded ? MemoryAccount.PATIENCE : leaderWait;
-    if (why.isEmpty() || scheduler.nanos() - sinceNanos >= limit.toNanos()) {
+    if (overloaded) {
+      leaderSeenNanos = scheduler.nanos();
+    }
+    if (why.isEmpty()
+        || scheduler.nanos() - (overloaded ? sinceNanos : leaderSeenNanos) >= limit.toNanos()) {
       return CompletableFuture.failedFuture(failure);
     }
     long pause =

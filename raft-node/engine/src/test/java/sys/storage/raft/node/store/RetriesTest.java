@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -63,5 +65,25 @@ class RetriesTest {
   @Test
   void aRequestThatMayHaveBeenExecutedIsNotRepeated() {
     assertThat(attempts(Duration.ofHours(1), Optional.empty())).isEqualTo(1);
+  }
+
+  @Test
+  void theTimeAtAnOverloadedLeaderIsNoTimeWithoutALeader() {
+    var clock = new ManualScheduler();
+    var refusals =
+        new ArrayDeque<>(List.of(Why.OVERLOADED, Why.OVERLOADED, Why.OVERLOADED, Why.NOT_LEADING));
+    CompletableFuture<String> result =
+        new Retries<String>(
+                clock,
+                () -> 1,
+                Duration.ofMillis(100),
+                () ->
+                    refusals.isEmpty()
+                        ? CompletableFuture.completedFuture("answered")
+                        : CompletableFuture.failedFuture(new IOException()),
+                _ -> Optional.of(refusals.remove()))
+            .run();
+    clock.pass(Duration.ofSeconds(1));
+    assertThat(result).isCompletedWithValue("answered");
   }
 }
