@@ -1,9 +1,11 @@
 package sys.storage.raft.node.standbylink;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static sys.storage.harness.patience.Eventually.await;
 import static sys.storage.raft.node.testing.TestCluster.PATIENCE;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +22,8 @@ import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.client.admin.PromotionMode;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
+import sys.storage.raft.etcd.api.QuotaGrpc;
+import sys.storage.raft.etcd.api.SetQuotaRequest;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.backup.BackupProgram;
 import sys.storage.raft.node.member.RaftMember;
@@ -91,7 +95,15 @@ class PromotionTest {
       other.follow(primary);
       promoted.awaitCopyOf(primary);
       other.awaitCopyOf(primary);
+      QuotaGrpc.newBlockingStub(primary.etcd().channel())
+          .setQuota(
+              SetQuotaRequest.newBuilder()
+                  .setPrefix(ByteString.copyFromUtf8("full/"))
+                  .setMaxBytes(1)
+                  .build());
       assertThat(promoted.promote().lossless()).isTrue();
+      assertThatThrownBy(() -> promoted.etcd().put("full/k", "v"))
+          .hasMessageContaining("space exceeded");
 
       other.awaitCopying(Copying.REFUSED, "the primary is fenced");
       var program = new BackupProgram(root);
@@ -104,6 +116,7 @@ class PromotionTest {
         await()
             .atMost(PATIENCE)
             .until(() -> Http.put(restored.api().resolve("/kv/k"), "v").statusCode() == 200);
+        assertThat(Http.put(restored.api().resolve("/kv/full/k"), "v").body()).contains("quota");
       }
     }
   }
