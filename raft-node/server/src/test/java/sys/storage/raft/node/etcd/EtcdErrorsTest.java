@@ -47,6 +47,7 @@ class EtcdErrorsTest {
           "the answer is larger than",
           "the keys of this lease exceed",
           "the member has been permanently removed",
+          "the quota or user cannot be set",
           "the request cannot be read",
           "this member has not reached revision",
           "this member is still starting",
