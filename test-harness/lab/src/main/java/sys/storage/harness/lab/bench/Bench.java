@@ -26,6 +26,9 @@ public final class Bench {
   static final String NAME = "demo";
   static final Duration READY_WITHIN = Duration.ofMinutes(2);
 
+  private static final List<Part> SIDE_BY_SIDE =
+      List.of(Part.ORDINARY, Part.LIFETIME, Part.PAUSES, Part.CONTROL_PLANE);
+
   private final Laboratory laboratory;
   private final Path projectRoot;
   private final Terminal terminal;
@@ -55,7 +58,7 @@ public final class Bench {
     if (part == Part.CONTROL_PLANE) {
       RealControlPlane.requirePrograms();
     }
-    if (part == Part.ORDINARY || part == Part.CONTROL_PLANE || part == Part.LARGE) {
+    if (SIDE_BY_SIDE.contains(part) || part == Part.LARGE) {
       options.stores().forEach(stores::programOf);
     }
     if (part == Part.WORKLOADS || part == Part.COMPARE) {
@@ -83,15 +86,11 @@ public final class Bench {
       begin(Part.WORKLOADS);
       new Workloads(stores, terminal, results, options).run();
     }
-    if (options.parts().contains(Part.ORDINARY)) {
-      begin(Part.ORDINARY);
-      new SideBySide(Part.ORDINARY, terminal, results)
-          .run(options, new NewClusters(stores)::underLightLoad);
-    }
-    if (options.parts().contains(Part.CONTROL_PLANE)) {
-      begin(Part.CONTROL_PLANE);
-      new SideBySide(Part.CONTROL_PLANE, terminal, results)
-          .run(options, new NewClusters(stores)::underControlPlane);
+    for (Part part : SIDE_BY_SIDE) {
+      if (options.parts().contains(part)) {
+        begin(part);
+        new SideBySide(part, terminal, results).run(options, measurementOf(part));
+      }
     }
     if (options.parts().contains(Part.LARGE)) {
       begin(Part.LARGE);
@@ -102,8 +101,8 @@ public final class Bench {
       new Comparison(new Rivals(stores), terminal, results).run(options);
     }
     List<Part> parts = new ArrayList<>(options.parts());
-    parts.removeAll(
-        List.of(Part.WORKLOADS, Part.COMPARE, Part.ORDINARY, Part.CONTROL_PLANE, Part.LARGE));
+    parts.removeAll(List.of(Part.WORKLOADS, Part.COMPARE, Part.LARGE));
+    parts.removeAll(SIDE_BY_SIDE);
     if (!parts.isEmpty()) {
       laboratory.start(_ -> {});
     }
@@ -123,6 +122,19 @@ public final class Bench {
     }
     terminal.line();
     terminal.line("results: " + options.directory().resolve(Results.PAGE));
+  }
+
+  private SideBySide.Measurement measurementOf(Part part) {
+    var clusters = new NewClusters(stores);
+    return switch (part) {
+      case ORDINARY -> clusters::underLightLoad;
+      case LIFETIME -> clusters::overLifetime;
+      case PAUSES -> (kind, _, _) -> clusters.throughChanges(kind);
+      case CONTROL_PLANE ->
+          (kind, quick, progress) ->
+              clusters.underControlPlane(kind, quick, options.minutes(), progress);
+      default -> throw new IllegalArgumentException(part + " does not measure one store at a time");
+    };
   }
 
   private void begin(Part part) {
@@ -148,7 +160,15 @@ public final class Bench {
               new Snapshots(laboratory, cluster, members, terminal, results).run(options);
           case BACKUP -> new Backups(laboratory, members, terminal, results).run(options);
           case SCALE -> new Scale(cluster, members, terminal, results, options).run();
-          case WORKLOADS, ORDINARY, CONTROL_PLANE, LARGE, COMPARE, REPLICAS, STANDBY ->
+          case WORKLOADS,
+              ORDINARY,
+              LIFETIME,
+              PAUSES,
+              CONTROL_PLANE,
+              LARGE,
+              COMPARE,
+              REPLICAS,
+              STANDBY ->
               throw new IllegalArgumentException(part + " does not use this cluster");
         }
       }

@@ -19,8 +19,9 @@ import sys.storage.harness.lab.compare.StoreStarter;
  * @param delay the round-trip time between a primary and its standby
  * @param switches how often the primary role moves to the standby and back
  * @param megabytes the size of the values in the large benchmark
- * @param stores the stores that the ordinary, control-plane and large benchmarks measure
+ * @param stores the stores that are measured where each store runs on its own
  * @param single whether the large benchmark only loads one member and saves its snapshot
+ * @param minutes how long the control plane runs on each store
  */
 public record BenchOptions(
     Path resource,
@@ -33,12 +34,15 @@ public record BenchOptions(
     int switches,
     int megabytes,
     List<StoreStarter.Kind> stores,
-    boolean single) {
+    boolean single,
+    int minutes) {
 
   /** A benchmark that can be run on its own. */
   public enum Part {
     WORKLOADS,
     ORDINARY,
+    LIFETIME,
+    PAUSES,
     CONTROL_PLANE,
     LARGE,
     STEADY_STATE,

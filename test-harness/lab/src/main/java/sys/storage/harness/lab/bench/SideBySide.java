@@ -89,6 +89,8 @@ final class SideBySide {
                             spread.getKey().startsWith(ours) ? 0 : 1,
                             "%.1f ms"))
             .toList();
-    results.draw(part.toString(), part + ": CPU time per write in new clusters", bars);
+    if (!bars.isEmpty()) {
+      results.draw(part.toString(), part + ": CPU time per write in new clusters", bars);
+    }
   }
 }

@@ -50,9 +50,9 @@ import sys.storage.harness.lab.terminal.Terminal;
       "'ordinary' compares with etcd on new clusters under light load, which is what users see"
           + " first. 'compare' compares peak write and read throughput with etcd. Both need etcd"
           + " (or ETCD_BIN); 'compare' also needs h2load.",
+      "'lifetime' runs etcd's workloads from a new cluster's first request on, followed by a light load and a rest. 'pauses' compares the write pauses of scaling and of a failover with etcd's.",
       "'control-plane' compares with etcd under a real Kubernetes control plane, over TLS."
-          + " Simulated kubelets run 3,000 pods on 300 Kubernetes nodes. A run takes over four"
-          + " minutes per store. It needs etcd 3.6 or later (or ETCD_BIN), and KUBE_BIN_DIR: a"
+          + " Simulated kubelets run 3,000 pods on 300 Kubernetes nodes. It needs etcd 3.6 or later (or ETCD_BIN), and KUBE_BIN_DIR: a"
           + " directory with kube-apiserver, kube-controller-manager and kube-scheduler.",
       "The comparisons with etcd measure another release if NODE_BIN names its bin/raft-node.",
       "'large' compares with etcd on gigabytes of data under a light load: disk writes, latency,"
@@ -74,7 +74,7 @@ final class BenchCommand implements Callable<Integer> {
       arity = "0..*",
       description =
           "Benchmarks to run: ${COMPLETION-CANDIDATES}. Default: all except large, scale, backup,"
-              + " control-plane, replicas and standby. By default, workloads, ordinary and compare"
+              + " lifetime, pauses, control-plane, replicas and standby. By default, workloads, ordinary and compare"
               + " run only if their programs are installed and --quick is not set.")
   private List<Part> parts = List.of();
 
@@ -134,6 +134,13 @@ final class BenchCommand implements Callable<Integer> {
   private Optional<Integer> megabytes = Optional.empty();
 
   @Option(
+      names = "--minutes",
+      paramLabel = "N",
+      description =
+          "How long the control plane runs on each store (default: ${DEFAULT-VALUE}). Its first 210 s always run.")
+  private int minutes = 9;
+
+  @Option(
       names = "--single",
       description =
           "Makes the large benchmark only load one member, and save its snapshot through the etcd"
@@ -172,6 +179,7 @@ final class BenchCommand implements Callable<Integer> {
     keys.forEach(count -> within("--keys", count, MOST_KEYS));
     within("--value-bytes", valueBytes, 1 << 20);
     within("--megabytes", megabytes.orElse(1), MOST_MEGABYTES);
+    within("--minutes", minutes, 1_440);
     within("--switches", switches.orElse(1), 100);
     within("--delay in ms", (int) delay.toMillis(), 1_000);
     if (single && !parts.equals(List.of(Part.LARGE))) {
@@ -209,7 +217,8 @@ final class BenchCommand implements Callable<Integer> {
             switches.orElse(quick ? 2 : 10),
             megabytes.orElse(quick ? 100 : 2_000),
             stores.stream().distinct().toList(),
-            single);
+            single,
+            minutes);
     var bench = new Bench(laboratory, Place.root(), terminal, options);
     try (Interruption _ = Interruption.during(terminal, bench::stop)) {
       bench.run();
@@ -249,6 +258,7 @@ final class BenchCommand implements Callable<Integer> {
       terminal.line("skipping workloads: etcd or its benchmark program is missing");
     }
     return Stream.of(Part.values())
+        .filter(part -> part != Part.LIFETIME && part != Part.PAUSES)
         .filter(part -> workloads || part != Part.WORKLOADS)
         .filter(part -> part != Part.LARGE && part != Part.SCALE && part != Part.BACKUP)
         .filter(part -> part != Part.REPLICAS && part != Part.STANDBY && part != Part.CONTROL_PLANE)

@@ -13,8 +13,8 @@ import sys.storage.harness.lab.laboratory.LaboratoryException;
 
 /**
  * Measures a new cluster under a Kubernetes control plane. In the first phase, Deployments fill the
- * Kubernetes nodes as fast as the controllers' default rate limits allow. In the second, one
- * Deployment rolls, and two pods a second are deleted.
+ * Kubernetes nodes as fast as the controllers' default rate limits allow. In the later ones, a
+ * Deployment rolls each minute, and two pods a second are deleted.
  *
  * <p>The times of requests come from the members' own metrics. The API server's figures would
  * mostly show its wait for a CPU. All of its writes are transactions.
@@ -24,6 +24,8 @@ final class ControlPlaneUse {
   private static final int PODS_PER_DEPLOYMENT = 50;
   private static final int PODS_PER_NODE = 10;
   private static final int DELETIONS_PER_SECOND = 2;
+  private static final int FILL_SECONDS = 210;
+  private static final int CHURN_SECONDS = 180;
   private static final int PROGRESS_SECONDS = 15;
   private static final String NAMESPACE = "default";
   private static final String WRITES = "grpc_method=\"Txn\"";
@@ -35,6 +37,7 @@ final class ControlPlaneUse {
   private final Consumer<String> progress;
   private final Random random = new Random(1);
   private final List<Figure> figures = new ArrayList<>();
+  private long nextRollNanos = System.nanoTime();
 
   /** The members' counters at one moment. */
   record Reading(long nanos, long processorNanos, String pages) {
@@ -62,7 +65,7 @@ final class ControlPlaneUse {
     this.progress = progress;
   }
 
-  List<Figure> measure(boolean quick) throws IOException, InterruptedException {
+  List<Figure> measure(boolean quick, int minutes) throws IOException, InterruptedException {
     int pods = quick ? 100 : 3_000;
     startApiServer();
     try (var kubelets = new SimulatedKubelets(plane.client())) {
@@ -73,17 +76,17 @@ final class ControlPlaneUse {
         String yaml = deployment(number);
         plane.client().resource(yaml).inNamespace(NAMESPACE).create();
       }
-      Reading filled = phase("fill, first", quick ? 30 : 210, empty, kubelets, 0);
-      plane
-          .client()
-          .apps()
-          .deployments()
-          .inNamespace(NAMESPACE)
-          .withName("app-0")
-          .rolling()
-          .restart();
-      phase("churn, next", quick ? 5 : 30, filled, kubelets, DELETIONS_PER_SECOND);
-      figures.addAll(members.memory("at the end"));
+      Reading last = phase("fill", quick ? 30 : FILL_SECONDS, empty, kubelets, 0);
+      if (quick) {
+        phase("churn", 5, last, kubelets, DELETIONS_PER_SECOND);
+        return List.copyOf(figures);
+      }
+      int begin = FILL_SECONDS;
+      while (begin < 60 * minutes) {
+        int end = Math.min(60 * minutes, (begin / CHURN_SECONDS + 1) * CHURN_SECONDS);
+        last = phase("until minute " + end / 60, end - begin, last, kubelets, DELETIONS_PER_SECOND);
+        begin = end;
+      }
       return List.copyOf(figures);
     } catch (KubernetesClientException e) {
       throw new LaboratoryException(
@@ -129,7 +132,7 @@ final class ControlPlaneUse {
   private Reading phase(
       String title, int seconds, Reading before, SimulatedKubelets kubelets, int deletions)
       throws InterruptedException {
-    String name = "%s %d s".formatted(title, seconds);
+    String name = "%s (%d s)".formatted(title, seconds);
     for (int second = 1; second <= seconds; second++) {
       long rest = before.nanos() + TimeUnit.SECONDS.toNanos(second) - System.nanoTime();
       if (rest < 0) {
@@ -137,6 +140,9 @@ final class ControlPlaneUse {
       }
       TimeUnit.NANOSECONDS.sleep(rest);
       plane.requireAlive();
+      if (deletions > 0 && System.nanoTime() - nextRollNanos >= 0) {
+        rollOneDeployment();
+      }
       List<Pod> running = kubelets.running();
       for (int done = 0; done < Math.min(deletions, running.size()); done++) {
         plane.client().resource(running.get(random.nextInt(running.size()))).delete();
@@ -150,6 +156,18 @@ final class ControlPlaneUse {
     Reading after = read();
     report(name, before, after, kubelets.running().size());
     return after;
+  }
+
+  private void rollOneDeployment() {
+    nextRollNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+    plane
+        .client()
+        .apps()
+        .deployments()
+        .inNamespace(NAMESPACE)
+        .withName("app-0")
+        .rolling()
+        .restart();
   }
 
   private void report(String phase, Reading before, Reading after, int pods) {
@@ -172,6 +190,7 @@ final class ControlPlaneUse {
         after.meanMillisSince(before, REQUESTS));
     add(phase + ", CPU time of the members", "s", processor / 1e9);
     add(phase + ", writes" + Figure.CPU_TIME, "ms", processor / 1e6 / writes);
+    figures.addAll(members.memory(phase));
   }
 
   private Reading read() {

@@ -17,14 +17,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import sys.storage.harness.fixtures.EtcdFlags;
 import sys.storage.harness.lab.laboratory.BackgroundProcess;
 import sys.storage.harness.lab.laboratory.LabHome;
+import sys.storage.harness.lab.laboratory.LaboratoryException;
 import sys.storage.harness.lab.laboratory.Launcher;
 import sys.storage.harness.lab.laboratory.LoopbackCertificate;
 import sys.storage.harness.lab.laboratory.Waiting;
@@ -47,6 +49,8 @@ final class EtcdStore implements HttpStore {
   private final HttpClient http;
   private final Metrics metrics = new Metrics();
   private final List<Member> members = new ArrayList<>();
+  private final Map<String, String> peers = new ConcurrentHashMap<>();
+  private final Map<String, String> addedIds = new HashMap<>();
   private Optional<Member> leader = Optional.empty();
   private String version = "";
 
@@ -62,23 +66,22 @@ final class EtcdStore implements HttpStore {
   @Override
   public void start(int size) throws IOException {
     home.create();
-    Map<String, String> peers =
-        IntStream.range(0, size)
-            .boxed()
-            .collect(Collectors.toMap(EtcdStore::name, _ -> address(FreePorts.next())));
+    IntStream.range(0, size).forEach(number -> peers.put(name(number), address(FreePorts.next())));
     for (int number = 0; number < size; number++) {
-      members.add(start(number, address(FreePorts.next()), peers));
+      members.add(start(number, "new"));
     }
     for (Member member : members) {
       Waiting.until("member of etcd", member.process(), LIMIT, () -> findLeader(member));
     }
   }
 
-  private Member start(int number, String client, Map<String, String> peers) {
+  private Member start(int number, String state) {
+    String client = address(FreePorts.next());
     var command = new ArrayList<>(program);
     command.addAll(
         EtcdFlags.member(name(number), home.directory().resolve(name(number)), peers, client));
     command.add("--log-level=error");
+    command.add("--initial-cluster-state=" + state);
     certificate.ifPresent(it -> command.addAll(tlsFlags(it.directory())));
     return new Member(launcher.start(name(number), command, Map.of()), URI.create(client), command);
   }
@@ -91,6 +94,48 @@ final class EtcdStore implements HttpStore {
     BackgroundProcess process = launcher.start(name(number), member.command(), Map.of());
     members.set(number, new Member(process, member.client(), member.command()));
     return process;
+  }
+
+  /**
+   * etcd takes one learner at a time, and refuses a change until its members have been connected
+   * for 5 s.
+   */
+  @Override
+  public void resize(int voters, Duration limit) {
+    while (members.size() < voters) {
+      String name = name(members.size());
+      peers.put(name, address(FreePorts.next()));
+      addedIds.put(
+          name,
+          change(
+                  "add",
+                  "{\"peerURLs\":[\"%s\"],\"isLearner\":true}".formatted(peers.get(name)),
+                  limit)
+              .at("/member/ID")
+              .asText());
+      members.add(start(members.size(), "existing"));
+      change("promote", "{\"ID\":\"%s\"}".formatted(addedIds.get(name)), limit);
+    }
+    while (members.size() > voters) {
+      String name = name(members.size() - 1);
+      change("remove", "{\"ID\":\"%s\"}".formatted(addedIds.remove(name)), limit);
+      members.removeLast().process().kill();
+      peers.remove(name);
+    }
+  }
+
+  private JsonNode change(String call, String body, Duration limit) {
+    Member first = leaderFirst().getFirst();
+    var answers = new ArrayList<JsonNode>();
+    Waiting.until(
+        "member " + call + " of etcd",
+        first.process(),
+        limit,
+        () -> {
+          answers.add(post(first, "/v3/cluster/member/" + call, body));
+          return answers.getLast().has("header");
+        });
+    return answers.getLast();
   }
 
   private List<Member> leaderFirst() {
@@ -111,25 +156,29 @@ final class EtcdStore implements HttpStore {
 
   /** Returns whether the member knows a leader. Records the member if it is the leader itself. */
   private boolean findLeader(Member member) {
+    JsonNode status = post(member, "/v3/maintenance/status", "{}");
+    String leading = status.path("leader").asText("0");
+    if (leading.equals(status.at("/header/member_id").asText())) {
+      leader = Optional.of(member);
+      version = status.path("version").asText();
+    }
+    return !leading.equals("0");
+  }
+
+  private JsonNode post(Member member, String path, String body) {
     HttpRequest request =
-        HttpRequest.newBuilder(member.client().resolve("/v3/maintenance/status"))
+        HttpRequest.newBuilder(member.client().resolve(path))
             .timeout(LIMIT)
-            .POST(HttpRequest.BodyPublishers.ofString("{}"))
+            .POST(HttpRequest.BodyPublishers.ofString(body))
             .build();
+    var json = new ObjectMapper();
     try {
-      JsonNode status =
-          new ObjectMapper().readTree(http.send(request, BodyHandlers.ofString()).body());
-      String leading = status.path("leader").asText("0");
-      if (leading.equals(status.at("/header/member_id").asText())) {
-        leader = Optional.of(member);
-        version = status.path("version").asText();
-      }
-      return !leading.equals("0");
+      return json.readTree(http.send(request, BodyHandlers.ofString()).body());
     } catch (IOException e) {
-      return false; // The member is not listening yet.
+      return json.missingNode(); // The member is not listening yet.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return true;
+      throw new LaboratoryException("interrupted while waiting for etcd", e);
     }
   }
 
@@ -198,8 +247,8 @@ final class EtcdStore implements HttpStore {
   @Override
   public void close() {
     launcher.close();
-    for (int number = 0; number < MEMBERS; number++) {
-      BackgroundProcess.find(home.directory(), name(number)).ifPresent(BackgroundProcess::kill);
+    for (String name : peers.keySet()) {
+      BackgroundProcess.find(home.directory(), name).ifPresent(BackgroundProcess::kill);
     }
     metrics.close();
     http.shutdownNow();

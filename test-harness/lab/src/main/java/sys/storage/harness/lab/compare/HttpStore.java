@@ -2,6 +2,7 @@ package sys.storage.harness.lab.compare;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import sys.storage.harness.lab.laboratory.BackgroundProcess;
 
@@ -29,6 +30,11 @@ public interface HttpStore extends Store {
   void start(int size) throws IOException;
 
   EtcdMembers members();
+
+  /**
+   * Adds or removes the last members in the store's safe way, and returns once that is committed.
+   */
+  void resize(int voters, Duration limit);
 
   /**
    * Kills a member with SIGKILL and starts it again, without waiting until it serves.

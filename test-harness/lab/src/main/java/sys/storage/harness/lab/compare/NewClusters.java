@@ -8,11 +8,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import sys.storage.harness.lab.compare.StoreStarter.Kind;
 
-/**
- * Measures new clusters of this project and of etcd, one at a time, under the typical usage of
- * {@link OrdinaryUse} or under {@link ControlPlaneUse}.
- */
+/** Measures new clusters of this project and of etcd, one at a time. */
 public record NewClusters(StoreStarter stores) {
+
+  private static final int LIFETIME_ROUNDS = 6;
 
   /** The progress interval is kubeadm's. The other flag makes etcd time its requests. */
   private static final List<String> ETCD_FOR_KUBERNETES =
@@ -43,8 +42,52 @@ public record NewClusters(StoreStarter stores) {
     }
   }
 
+  /** Measures etcd's workloads from a cluster's first request on, then a light load and a rest. */
+  public List<Figure> overLifetime(Kind kind, boolean quick, Consumer<String> progress)
+      throws IOException, InterruptedException {
+    try (var _ = stores.begin()) {
+      EtcdBenchmark benchmark = EtcdBenchmark.prepare(stores.projectRoot, stores.directory);
+      stores.stopLater(benchmark::stop);
+      EtcdMembers members = stores.start(kind, List.of(), Optional.empty()).members();
+      LoadedStore store = LoadedStore.prepare(members, benchmark, Optional.empty());
+      var figures = new ArrayList<Figure>();
+      int rounds = quick ? 1 : LIFETIME_ROUNDS;
+      for (int round = 1; round <= rounds; round++) {
+        progress.accept("round %d of %d …".formatted(round, rounds));
+        long before = members.processorNanos();
+        for (Workload workload : Workload.ROUND) {
+          double micros = store.measure(workload);
+          if (round == rounds) {
+            figures.add(
+                new Figure(
+                    store.name(), "last round, CPU time of one " + workload.name(), "µs", micros));
+          }
+        }
+        figures.add(
+            new Figure(
+                store.name(),
+                "round %d, CPU time".formatted(round),
+                "s",
+                (members.processorNanos() - before) / 1e9));
+      }
+      progress.accept("a light load, and a rest …");
+      try (var use = new OrdinaryUse(members)) {
+        figures.addAll(use.measureAfterLoad(Duration.ofSeconds(quick ? 5 : 20)));
+      }
+      return figures;
+    }
+  }
+
+  public List<Figure> throughChanges(Kind kind) throws IOException, InterruptedException {
+    try (var _ = stores.begin();
+        var pauses = new WritePauses(stores.start(kind, List.of(), Optional.empty()))) {
+      return pauses.measure();
+    }
+  }
+
   /** Measures a cluster with TLS as the store of a new Kubernetes control plane. */
-  public List<Figure> underControlPlane(Kind kind, boolean quick, Consumer<String> progress)
+  public List<Figure> underControlPlane(
+      Kind kind, boolean quick, int minutes, Consumer<String> progress)
       throws IOException, InterruptedException {
     var certificate = stores.newCertificate();
     try (var metrics = new Metrics(Optional.of(certificate))) {
@@ -57,7 +100,7 @@ public record NewClusters(StoreStarter stores) {
               .members();
       var plane = new RealControlPlane(stores.home("kubernetes"), certificate);
       stores.stopLater(plane::close);
-      return new ControlPlaneUse(members, metrics, plane, progress).measure(quick);
+      return new ControlPlaneUse(members, metrics, plane, progress).measure(quick, minutes);
     } finally {
       stores.stopAll();
     }

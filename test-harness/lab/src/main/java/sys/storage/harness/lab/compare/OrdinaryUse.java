@@ -75,6 +75,13 @@ final class OrdinaryUse implements AutoCloseable {
     return List.copyOf(figures);
   }
 
+  /** Measures a light load and a rest, on a cluster that has been busy. */
+  List<Figure> measureAfterLoad(Duration length) throws InterruptedException {
+    steady(length, "for");
+    idle(length);
+    return List.copyOf(figures);
+  }
+
   /** Measures the first writes over HTTP, on a cluster that has had no requests yet. */
   List<Figure> measureHttp() {
     IntConsumer write = _ -> members.httpPut().send();

@@ -41,7 +41,7 @@ public final class RaftStore implements HttpStore {
     return nodes.get(position).process();
   }
 
-  /** Adds or removes the last members, and returns once the new voters are committed. */
+  @Override
   public void resize(int voters, Duration limit) {
     while (nodes.size() < voters) {
       nodes.add(members.launch(nodes.size() + 1, Map.of()));
