@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -80,7 +81,8 @@ final class ApiPage {
     String first = described.putIfAbsent(object.getProperties(), path);
     if (first != null) {
       page.append(
-          "The fields are those of [`%s`](#%s).\n".formatted(first, first.replace(".", "")));
+          "The fields are those of [`%s`](#%s).\n"
+              .formatted(first, first.replace(".", "").toLowerCase(Locale.ROOT)));
       return;
     }
     page.append("| field | type | default | description |\n|---|---|---|---|\n");

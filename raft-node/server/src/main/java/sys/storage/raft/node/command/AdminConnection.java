@@ -47,7 +47,8 @@ final class AdminConnection {
       names = "--timeout",
       paramLabel = "DURATION",
       converter = Spellings.OfDuration.class,
-      description = "When to give up; by default after 10m in which no data moves.")
+      description =
+          "When to give up. It replaces any time that the command's description names. Other waits end by default after 10m in which no data moves.")
   private Optional<Duration> timeout = Optional.empty();
 
   @Option(

@@ -38,7 +38,7 @@ import sys.storage.raft.node.testing.TestCluster;
 class ApiDocumentTest {
 
   private static final Pattern EXAMPLES = Pattern.compile("(?s)```sh\n(.*?)```");
-  private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
+  private static final Pattern WORD = Pattern.compile("['\"](.*?)['\"](?= |$)|(\\S+)");
   private static final Pattern PROBLEM_ROW =
       Pattern.compile("(?m)^\\| [0-9, ]+ \\| ((?:`[a-z-]+`(?:, )?)+) \\|");
   private static final Pattern NAME = Pattern.compile("`([a-z-]+)`");
@@ -79,7 +79,7 @@ class ApiDocumentTest {
     private static URI at(String address, TestNode node) {
       return URI.create(
           address
-              .replace("localhost:8080", node.api().toString())
+              .replace("$member:8080", node.api().toString())
               .replace("localhost:9090", node.adminUri().toString()));
     }
 

@@ -81,14 +81,28 @@ final class ConfigurationPageTest {
             .filter(option -> !option.hidden() && !option.usageHelp() && !option.versionHelp())
             .map(ConfigurationPageTest::row)
             .collect(Collectors.joining());
-    return "\n## %s\n\n%s\n%s%s"
+    return "\n## %s\n\n`%s`\n\n%s\n%s%s%s"
         .formatted(
             command.qualifiedName(),
+            synopsis(program),
             markdown(command.usageMessage().description()),
+            arguments(command),
             rows.isEmpty() ? "" : "\n| flag | variable | meaning |\n|---|---|---|\n" + rows,
             program.getSubcommands().values().stream()
                 .map(ConfigurationPageTest::sections)
                 .collect(Collectors.joining()));
+  }
+
+  private static String synopsis(CommandLine program) {
+
+    program.setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
+    return program.getHelp().abbreviatedSynopsis().strip();
+  }
+
+  private static String arguments(CommandSpec command) {
+    return command.positionalParameters().stream()
+        .map(it -> "\n`%s`: %s\n".formatted(it.paramLabel(), markdown(it.description())))
+        .collect(Collectors.joining());
   }
 
   private static String row(OptionSpec option) {
