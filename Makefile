@@ -170,6 +170,14 @@ lint: ## check format, warnings, Error Prone and architecture
 	@$(MAVEN) lint-ratis -f test-harness/ratis spotless:check test-compile -Dchecks
 	@echo "lint: clean"
 
+.PHONY: site
+site: ## build the manual as a site, and check its links
+	@python3 -m venv target/site-tools
+	@target/site-tools/bin/pip -q --disable-pip-version-check install -r scripts/site/requirements.txt
+	@rm -rf target/site && python3 scripts/site/stage.py target/site/pages
+	@cp scripts/site/mkdocs.yml target/site && cd target/site && ../site-tools/bin/zensical build --strict
+	@echo "To read it: python3 -m http.server -b localhost -d target/site/html"
+
 .PHONY: outdated
 outdated: ## list the libraries that have a newer release
 	@./mvnw -B -ntp -N org.codehaus.mojo:versions-maven-plugin:2.19.1:display-property-updates \
@@ -280,11 +288,11 @@ test-robustness: build ## validate members under faults and scaling with the tra
 	@scripts/exclusive scripts/test-robustness --runs '$(RUNS)' $(if $(SEED),--seed '$(SEED)')
 
 .PHONY: lint-clients
-lint-clients: ## check style and types of the Python, Go and JavaScript files of make test-clients and make test-robustness
+lint-clients: ## check style and types of the Python, Go and JavaScript files
 	@python3 -m venv target/lint-clients
 	@target/lint-clients/bin/python -m pip -q --disable-pip-version-check install ruff==0.14.0 mypy==1.18.2
-	@target/lint-clients/bin/python -m ruff check --no-cache test-harness/clients
-	@target/lint-clients/bin/python -m mypy --strict --cache-dir=target/lint-clients/cache test-harness/clients
+	@target/lint-clients/bin/python -m ruff check --no-cache test-harness/clients scripts/site
+	@target/lint-clients/bin/python -m mypy --strict --cache-dir=target/lint-clients/cache test-harness/clients scripts/site
 	@differences=$$(gofmt -d test-harness/clients) && [ -z "$$differences" ] || { echo "$$differences" >&2; exit 1; }
 	@cd test-harness/clients/robustness && go vet .
 	@cd test-harness/clients/sessions && go vet .

@@ -55,7 +55,7 @@ class SuiteSelectionTest {
 
   @Test
   void aPageReachesOnlyTheTestsThatReadPages() throws Exception {
-    assertThat(selectedBy("operator/a page.md")).containsExactly("test");
+    assertThat(selectedBy("operator/a page.md")).containsExactly("site", "test");
   }
 
   @Test
