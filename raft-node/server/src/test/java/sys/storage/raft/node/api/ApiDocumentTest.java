@@ -79,7 +79,8 @@ class ApiDocumentTest {
     private static URI at(String address, TestNode node) {
       return URI.create(
           address
-              .replace("$member:8080", node.api().toString())
+              .replace("$member", "localhost")
+              .replace("localhost:8080", node.api().toString())
               .replace("localhost:9090", node.adminUri().toString()));
     }
 

@@ -147,7 +147,7 @@ class ClusterChartTest {
     assertThat(notes("spec: {auth: {rootPasswordSecret: {name: login, key: root.txt}}}"))
         .contains(
             "https://production-client.shop.svc:2379",
-            "get secret production-raft-tls",
+            "get configmap production-raft-ca",
             "get secret login -o jsonpath='{.data.root\\.txt}'");
     assertThat(notes("spec: {tls: null}"))
         .contains("http://production-client.shop.svc:2379", "requires no password")
