@@ -37,6 +37,7 @@ import sys.storage.raft.etcd.api.StatusRequest;
 import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.etcd.api.WatchCreateRequest;
 import sys.storage.raft.etcd.api.WatchGrpc;
+import sys.storage.raft.etcd.api.WatchProgressRequest;
 import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
 
@@ -52,6 +53,7 @@ final class EtcdTraffic {
   private static final int RENEWALS = 10;
   private static final long LIMIT_SECONDS = 30;
   private static final ByteString KEY = ByteString.copyFromUtf8("training/etcd");
+  private static final ByteString END = ByteString.copyFromUtf8("training/f");
   private static final ByteString VALUE = ByteString.copyFromUtf8("value".repeat(20));
   private static final ByteString OBJECT = ByteString.copyFromUtf8("value".repeat(300));
 
@@ -119,7 +121,13 @@ final class EtcdTraffic {
         kv.range(RangeRequest.newBuilder().setKey(KEY).build()).getHeader().getRevision() + 1;
     watch.onNext(
         WatchRequest.newBuilder()
-            .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY).setStartRevision(next))
+            .setCreateRequest(
+                WatchCreateRequest.newBuilder()
+                    .setKey(KEY)
+                    .setRangeEnd(END)
+                    .setPrevKv(true)
+                    .setProgressNotify(true)
+                    .setStartRevision(next))
             .build());
     for (int round = 0; round < ROUNDS; round++) {
       PutRequest put = PutRequest.newBuilder().setKey(KEY).setValue(VALUE).build();
@@ -132,9 +140,13 @@ final class EtcdTraffic {
         kv.range(
             RangeRequest.newBuilder()
                 .setKey(KEY)
-                .setRangeEnd(ByteString.copyFromUtf8("training/f"))
+                .setRangeEnd(END)
                 .setLimit(500)
                 .setSerializable(true)
+                .build());
+        watch.onNext(
+            WatchRequest.newBuilder()
+                .setProgressRequest(WatchProgressRequest.getDefaultInstance())
                 .build());
       }
     }
