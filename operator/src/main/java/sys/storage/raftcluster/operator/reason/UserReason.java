@@ -30,7 +30,7 @@ public enum UserReason implements Reason {
       "The Secret in `spec.passwordSecret` is missing, or has no password of 1 to 72 bytes. The user keeps its password."),
   USER_REFUSED(
       "UserRefused",
-      "The store refuses the spec, usually because the name or a quota's prefix belongs to somebody else. An earlier spec stays in effect."),
+      "The store refuses the spec, usually because the name or a quota's prefix has another owner. An earlier spec stays in effect."),
   SECRET_REFUSED(
       "SecretRefused",
       "The name of the user's Secret is taken, or the API server refuses to read or write a Secret.");

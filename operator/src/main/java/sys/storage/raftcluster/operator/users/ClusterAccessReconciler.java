@@ -36,7 +36,7 @@ public final class ClusterAccessReconciler implements Reconciler<RaftCluster> {
   public static final String NAME = "raftcluster-access";
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterAccessReconciler.class);
-  private static final Duration USUALLY = Duration.ofSeconds(15);
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(15);
 
   private final KubernetesClient client;
   private final UserStores stores;
@@ -82,7 +82,7 @@ public final class ClusterAccessReconciler implements Reconciler<RaftCluster> {
   @Override
   public UpdateControl<RaftCluster> reconcile(RaftCluster cluster, Context<RaftCluster> context) {
     reconcile(cluster);
-    return UpdateControl.<RaftCluster>noUpdate().rescheduleAfter(USUALLY);
+    return UpdateControl.<RaftCluster>noUpdate().rescheduleAfter(CHECK_INTERVAL);
   }
 
   /** Runs one pass. */

@@ -20,8 +20,8 @@ final class OwnedObjects {
   private OwnedObjects() {}
 
   /**
-   * Creates or repairs an object. The write fails if somebody has created or changed the object
-   * since it was read, because it may then be theirs.
+   * Creates or repairs an object. The write fails if another client has created or changed the
+   * object since it was read, because it may then belong to that client.
    */
   static <R extends HasMetadata> void keep(KubernetesClient client, R wanted, Optional<R> found) {
     if (found.isEmpty() || Drift.between(wanted, found.get()).isPresent()) {

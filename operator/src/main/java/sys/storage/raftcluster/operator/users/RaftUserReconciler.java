@@ -30,8 +30,8 @@ public final class RaftUserReconciler implements Reconciler<RaftUser> {
   public static final String NAME = "raftuser";
 
   private static final String READY = "Ready";
-  private static final Duration USUALLY = Duration.ofSeconds(15);
-  private static final Duration SOON = Duration.ofSeconds(3);
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(15);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(3);
 
   private final KubernetesClient client;
   private final UserStores stores;
@@ -53,7 +53,7 @@ public final class RaftUserReconciler implements Reconciler<RaftUser> {
   public Duration reconcile(RaftUser cached) {
     RaftUser user = client.resource(cached).get();
     if (user == null || user.isMarkedForDeletion()) {
-      return USUALLY;
+      return CHECK_INTERVAL;
     }
     Optional<UserPass.Result> result;
     try {
@@ -68,8 +68,8 @@ public final class RaftUserReconciler implements Reconciler<RaftUser> {
                 it ->
                     it instanceof SpecState.InEffect || it.reason() == UserReason.CLUSTER_INACTIVE)
             .isPresent()
-        ? USUALLY
-        : SOON;
+        ? CHECK_INTERVAL
+        : RETRY_INTERVAL;
   }
 
   /** Returns empty while an operator that has just started has not looked at the cluster. */
@@ -93,7 +93,7 @@ public final class RaftUserReconciler implements Reconciler<RaftUser> {
     }
     Optional<UserStore> store = stores.of(cluster);
     if (store.isEmpty()
-        && Objects.requireNonNull(firstPass.get()).plus(USUALLY).isBefore(clock.instant())) {
+        && Objects.requireNonNull(firstPass.get()).plus(CHECK_INTERVAL).isBefore(clock.instant())) {
       throw new Obstacle(
           UserReason.WAITING_FOR_CLUSTER,
           "the operator has not reached the RaftCluster %s lately: see its status".formatted(name));

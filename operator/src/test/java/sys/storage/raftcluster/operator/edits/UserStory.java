@@ -45,8 +45,7 @@ import sys.storage.raftcluster.operator.workload.SecretTexts;
 
 /**
  * RaftUsers are edited while calls fail, root and restores change the store, and their cluster
- * comes and goes. Each ends up ready or names its obstacle, and a user that nobody edits keeps its
- * login.
+ * comes and goes. Each ends up ready or names its obstacle, and an unchanged user keeps its login.
  */
 public final class UserStory implements AutoCloseable {
   private static final int PATIENCE = 150;
