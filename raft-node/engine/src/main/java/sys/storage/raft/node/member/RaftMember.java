@@ -51,7 +51,8 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
   private final Applier applier;
   private final LogWriter logWriter;
   private final CoreLoop turns;
-  private final ReadIndexBatcher<Reply> readRounds = new ReadIndexBatcher<>(() -> readIndex(false));
+  private final ReadIndexBatcher<Reply> readRounds =
+      new ReadIndexBatcher<>(confirmed -> readIndex(false, confirmed));
   private final CapacityCheck capacity = new CapacityCheck();
   private final SnapshotScheduler snapshots;
   private final MemorySnapshots memorySnapshots;
@@ -310,7 +311,7 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
   /** Like {@link #read(boolean)}; see {@link ReadIndexBatcher#join} for the starter. */
   public CompletableFuture<Reply> read(boolean lease, Executor starter) {
     reads.increment();
-    return lease ? readIndex(true) : readRounds.join(starter);
+    return lease ? readIndex(true, () -> {}) : readRounds.join(starter);
   }
 
   @Override
@@ -337,8 +338,13 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
     var unused = readRounds.join(Runnable::run);
   }
 
-  private CompletableFuture<Reply> readIndex(boolean lease) {
-    return request(id -> new Event.Read(id, lease)).thenCompose(this::awaitApplied);
+  private CompletableFuture<Reply> readIndex(boolean lease, Runnable confirmed) {
+    return request(id -> new Event.Read(id, lease))
+        .thenCompose(
+            reply -> {
+              confirmed.run();
+              return awaitApplied(reply);
+            });
   }
 
   private CompletableFuture<Reply> awaitApplied(Reply reply) {

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Batches linearizable reads into rounds of leadership confirmation. A read that arrives during a
@@ -15,14 +15,22 @@ import java.util.function.Supplier;
  */
 public final class ReadIndexBatcher<T> {
 
-  private final Supplier<CompletableFuture<T>> round;
+  /** One confirmation that the state may be read. */
+  @FunctionalInterface
+  public interface Round<T> {
+    /**
+     * @param letNextBegin lets the next round begin before this one has ended. A round calls it if
+     *     it may be waiting for a long command. Later reads would otherwise wait for that command,
+     *     and then also for those that were committed meanwhile
+     */
+    CompletableFuture<T> begin(Runnable letNextBegin);
+  }
+
+  private final Round<T> round;
   private boolean running;
   private Optional<CompletableFuture<T>> next = Optional.empty();
 
-  /**
-   * @param round starts a round, and returns a future that completes when the state may be read
-   */
-  public ReadIndexBatcher(Supplier<CompletableFuture<T>> round) {
+  public ReadIndexBatcher(Round<T> round) {
     this.round = round;
   }
 
@@ -54,12 +62,19 @@ public final class ReadIndexBatcher<T> {
   }
 
   private void begin(CompletableFuture<T> readable) {
+    var holdsNext = new AtomicBoolean(true);
+    Runnable letNextBegin =
+        () -> {
+          if (holdsNext.getAndSet(false)) {
+            beginNext();
+          }
+        };
     var unused =
         round
-            .get()
+            .begin(letNextBegin)
             .whenComplete(
                 (reply, failure) -> {
-                  beginNext();
+                  letNextBegin.run();
                   if (failure == null) {
                     readable.complete(reply);
                   } else {

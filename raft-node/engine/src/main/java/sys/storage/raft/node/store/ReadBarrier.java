@@ -32,23 +32,32 @@ final class ReadBarrier {
   private final Scheduler clock;
   private final LeaderWaits waits;
   private final TimeoutSweeper lag;
+  private final TimeoutSweeper catchUp;
   private final ReadIndexBatcher<ReadResult> linearizable =
-      new ReadIndexBatcher<>(() -> round(ForwardedRequest.Kind.POSITION));
+      new ReadIndexBatcher<>(next -> round(ForwardedRequest.Kind.POSITION, next));
   private final ReadIndexBatcher<ReadResult> lease =
-      new ReadIndexBatcher<>(() -> round(ForwardedRequest.Kind.POSITION_BY_LEASE));
+      new ReadIndexBatcher<>(next -> round(ForwardedRequest.Kind.POSITION_BY_LEASE, next));
   private volatile long laggingUntilNanos;
 
   /**
    * @param lag limits a follower's wait to reach the read index, because the follower may receive
    *     no entries
+   * @param catchUp limits that wait instead if the follower executes a command that has delayed the
+   *     leader too
    */
   ReadBarrier(
-      RaftNode node, RouteFinder routes, Scheduler clock, LeaderWaits waits, TimeoutSweeper lag) {
+      RaftNode node,
+      RouteFinder routes,
+      Scheduler clock,
+      LeaderWaits waits,
+      TimeoutSweeper lag,
+      TimeoutSweeper catchUp) {
     this.node = node;
     this.routes = routes;
     this.clock = clock;
     this.waits = waits;
     this.lag = lag;
+    this.catchUp = catchUp;
     this.laggingUntilNanos = clock.nanos();
   }
 
@@ -73,26 +82,38 @@ final class ReadBarrier {
             : member.readable(byLease ? lease : linearizable, starter));
   }
 
-  private CompletableFuture<ReadResult> round(ForwardedRequest.Kind kind) {
+  private CompletableFuture<ReadResult> round(ForwardedRequest.Kind kind, Runnable letNextBegin) {
     RaftMember member = node.member().orElseThrow();
     CoreStatus status = member.status();
     if (status.role() == Role.RETIRED
         || !(routes.find(member, Route.Need.READ) instanceof Route.Linked route)) {
       return CompletableFuture.completedFuture(RouteFinder.UNREACHABLE);
     }
-    return waits
-        .forRead(
+    CompletableFuture<ReadResult> answer =
+        waits.forRead(
             status.term(),
-            route.link().ask(kind, NOTHING, Runnable::run).thenApply(ForwardedResponse::toRead))
-        .thenCompose(position -> executed(member, position));
+            route.link().ask(kind, NOTHING, Runnable::run).thenApply(ForwardedResponse::toRead));
+    // The leader answers when it has executed its log, so a long command delays the answer.
+    CompletableFuture<Boolean> prompt =
+        lag.orElse(answer.thenApply(_ -> true), TimeoutSweeper.EarlyEnd.NEVER, false);
+    return prompt.thenCompose(
+        inTime -> {
+          if (!inTime) {
+            letNextBegin.run();
+          }
+          return answer.thenCompose(
+              position ->
+                  executed(member, position, !inTime && member.executesLong() ? catchUp : lag));
+        });
   }
 
-  private CompletableFuture<ReadResult> executed(RaftMember member, ReadResult position) {
+  private CompletableFuture<ReadResult> executed(
+      RaftMember member, ReadResult position, TimeoutSweeper limit) {
     if (!(position instanceof ReadResult.Ready(long index))) {
       return CompletableFuture.completedFuture(position);
     }
     CompletableFuture<Long> executed = member.awaitExecuted(index);
-    lag.watch(executed);
+    limit.watch(executed);
     return executed.handle((_, failure) -> failure == null ? position : fellBehind(failure));
   }
 

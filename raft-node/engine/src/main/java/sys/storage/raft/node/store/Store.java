@@ -108,7 +108,7 @@ public final class Store implements AutoCloseable {
     this.catchUp =
         new TimeoutSweeper(scheduler, TIMEOUT_MILLIS, () -> hasAdvanced() || executesLong());
     this.lag = new TimeoutSweeper(scheduler, LAG_MILLIS, () -> false);
-    this.reads = new ReadBarrier(node, routes, scheduler, waits, lag);
+    this.reads = new ReadBarrier(node, routes, scheduler, waits, lag, catchUp);
   }
 
   /**

@@ -12,9 +12,11 @@ import sys.storage.raft.core.Reply;
 class ReadIndexBatcherTest {
 
   private final List<CompletableFuture<Reply>> begun = new ArrayList<>();
+  private final List<Runnable> releases = new ArrayList<>();
   private final ReadIndexBatcher<Reply> rounds =
       new ReadIndexBatcher<>(
-          () -> {
+          letNextBegin -> {
+            releases.add(letNextBegin);
             begun.add(new CompletableFuture<>());
             return begun.getLast();
           });
@@ -52,6 +54,25 @@ class ReadIndexBatcherTest {
     assertThat(first).isCompleted();
     assertThat(second).isCompleted();
     assertThat(late).as("a read that came after the round had begun").isNotDone();
+  }
+
+  @Test
+  void aSlowRoundLetsExactlyOneOtherBegin() {
+    CompletableFuture<Reply> first = rounds.join(Runnable::run);
+    CompletableFuture<Reply> second = rounds.join(Runnable::run);
+    releases.getFirst().run();
+    assertThat(begun).hasSize(2);
+
+    CompletableFuture<Reply> third = rounds.join(Runnable::run);
+    begun.getFirst().complete(new Reply.ReadReady(1, 7));
+    assertThat(first).isCompleted();
+    assertThat(second).isNotDone();
+    assertThat(begun).hasSize(2);
+
+    begun.getLast().complete(new Reply.ReadReady(2, 9));
+    assertThat(second).isCompleted();
+    assertThat(third).isNotDone();
+    assertThat(begun).hasSize(3);
   }
 
   @Test
