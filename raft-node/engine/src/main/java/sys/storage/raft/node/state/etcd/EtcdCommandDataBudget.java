@@ -17,6 +17,7 @@ import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.keyspace.Keyspace;
+import sys.storage.raft.node.state.quota.Amount;
 import sys.storage.raft.node.state.settings.MemoryLimit;
 
 /**
@@ -52,6 +53,7 @@ final class EtcdCommandDataBudget {
   private final Keyspace keyspace;
   private final boolean countsAllReads;
   private final boolean countsResults;
+  private final boolean estimates;
 
   /** The sizes of the keys that earlier operations of the command write. */
   private final NavigableMap<Key, Integer> written = new TreeMap<>();
@@ -59,7 +61,30 @@ final class EtcdCommandDataBudget {
   private final RangeSet<Key> deleted = TreeRangeSet.create();
   private long left = MAX_BYTES;
 
-  EtcdCommandDataBudget(Keyspace keyspace, int featureLevel) {
+  /** The checks of a command, which add its operations to a budget and change nothing. */
+  @FunctionalInterface
+  interface Checks {
+    void run(EtcdCommandDataBudget budget) throws EtcdFailure;
+  }
+
+  /**
+   * Runs the checks of a command. Reading a long range only to measure it would double the time for
+   * which the command blocks all others. The ranges are therefore first overestimated from
+   * counters, and are read only if that estimate does not fit.
+   */
+  static void check(Keyspace keyspace, int featureLevel, Checks checks) throws EtcdFailure {
+    try {
+      checks.run(new EtcdCommandDataBudget(keyspace, featureLevel, true));
+    } catch (EtcdFailure refused) {
+      if (refused.reason() != Reason.TOO_MUCH_AT_ONCE) {
+        throw refused;
+      }
+      checks.run(new EtcdCommandDataBudget(keyspace, featureLevel, false));
+    }
+  }
+
+  private EtcdCommandDataBudget(Keyspace keyspace, int featureLevel, boolean estimates) {
+    this.estimates = estimates;
     this.keyspace = keyspace;
     this.countsAllReads = FeatureLevel.ALL_READS_COUNTED.isActiveAt(featureLevel);
     this.countsResults = FeatureLevel.RESULTS_COUNTED.isActiveAt(featureLevel);
@@ -94,7 +119,14 @@ final class EtcdCommandDataBudget {
     }
     boolean seesCommand = request.getRevision() <= 0;
     if (countsResults) {
-      addResult(request, range, revision, new Result(request, limit));
+      if (!addEstimate(range, revision, limit, MIN_RETURNED_BYTES)) {
+        addResult(request, range, revision, new Result(request, limit));
+      }
+      if (seesCommand && !range.isEmpty()) {
+        var own = new Result(request, limit);
+        writtenIn(range).forEach(own::add);
+        take(own.bytes());
+      }
       return;
     }
     long loaded = EtcdRangeOrder.needsWholeRange(request) ? ALL : limit;
@@ -128,6 +160,9 @@ final class EtcdCommandDataBudget {
    */
   private void addStored(KeyRange range, long at, long limit, boolean seesCommand, int minBytes)
       throws EtcdFailure {
+    if (addEstimate(range, at, limit, minBytes)) {
+      return;
+    }
     long items = 0;
     Optional<Key> after = Optional.empty();
     do {
@@ -139,6 +174,17 @@ final class EtcdCommandDataBudget {
       }
       after = slice.resumeAfter();
     } while (after.isPresent() && items < limit);
+  }
+
+  /** Returns false if the range must be read, or if reading it is as cheap. */
+  private boolean addEstimate(KeyRange range, long at, long limit, int minBytes)
+      throws EtcdFailure {
+    if (!estimates || limit != ALL || at != keyspace.revision() || range.onlyKey().isPresent()) {
+      return false;
+    }
+    Amount stored = keyspace.amount(range);
+    take(stored.bytes() + stored.keys() * minBytes);
+    return true;
   }
 
   private boolean isReplaced(KeyValue stored) {
@@ -194,11 +240,6 @@ final class EtcdCommandDataBudget {
       after = slice.resumeAfter();
     } while (after.isPresent() && !stored.isComplete() && stored.bytes() <= left);
     take(stored.bytes());
-    if (seesCommand && !range.isEmpty()) {
-      var own = new Result(request, stored.limit);
-      writtenIn(range).forEach(own::add);
-      take(own.bytes());
-    }
   }
 
   private void addWritten(KeyRange range, long limit) throws EtcdFailure {

@@ -105,14 +105,15 @@ public final class EtcdExecutor {
       }
       case DeleteRangeRequest deletion -> {
         EtcdChecks.check(deletion);
-        new EtcdCommandDataBudget(keyspace, featureLevel).add(deletion);
+        EtcdCommandDataBudget.check(keyspace, featureLevel, size -> size.add(deletion));
         yield EtcdCommand.reply(delete(deletion));
       }
       case TxnRequest txn -> {
         EtcdChecks.checkCommitted(txn, featureLevel);
         List<Boolean> path = new ArrayList<>();
         choose(txn, path);
-        checkPath(txn, path.iterator(), new EtcdCommandDataBudget(keyspace, featureLevel));
+        EtcdCommandDataBudget.check(
+            keyspace, featureLevel, size -> checkPath(txn, path.iterator(), size));
         EtcdQuotaCheck.check(txn, path.iterator(), keyspace);
         yield EtcdCommand.reply(txn(txn, path.iterator()).toBuilder().setHeader(header()).build());
       }

@@ -17,6 +17,7 @@ import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.HistoryRecord;
 import sys.storage.raft.node.state.history.HistoryRetention;
 import sys.storage.raft.node.state.history.RetainedHistory;
+import sys.storage.raft.node.state.quota.Amount;
 import sys.storage.raft.node.state.quota.Quota;
 import sys.storage.raft.node.state.quota.Quotas;
 import sys.storage.raft.node.state.settings.ReplicatedSettings;
@@ -368,6 +369,11 @@ public final class Keyspace implements AutoCloseable {
    */
   public long count(KeyRange range, long at) {
     return range.isEmpty() ? 0 : records.count(range).keys() - countHistory.growthAfter(at, range);
+  }
+
+  /** Returns the number and size of the keys that a range has now, without visiting them all. */
+  public Amount amount(KeyRange range) {
+    return range.isEmpty() ? Amount.ZERO : records.count(range);
   }
 
   private Iterator<KeyRecordStore.Entry> entriesFrom(KeyRange range, Optional<Key> after) {

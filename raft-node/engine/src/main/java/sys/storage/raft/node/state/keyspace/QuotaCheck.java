@@ -1,5 +1,6 @@
 package sys.storage.raft.node.state.keyspace;
 
+import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyRange;
+import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.quota.Amount;
 import sys.storage.raft.node.state.quota.Quota;
 import sys.storage.raft.node.state.quota.Quotas;
@@ -25,6 +27,13 @@ public final class QuotaCheck {
   private final NavigableMap<Key, Integer> sizes = new TreeMap<>();
 
   private final List<KeyRange> deletions = new ArrayList<>();
+
+  private final Map<Quotas.Counter, Growth> growths = new LinkedHashMap<>();
+
+  /**
+   * The deleted ranges whose keys have been subtracted. A set of those keys could fill the heap.
+   */
+  private final List<KeyRange> subtracted = new ArrayList<>();
 
   private record Growth(Amount amount, boolean createsKey) {
     private Growth plus(Growth other) {
@@ -56,8 +65,11 @@ public final class QuotaCheck {
     }
   }
 
-  /** Returns why the command must be refused, if it must. */
+  /** Returns why the command must be refused, if it must. Call this once, after all changes. */
   public Optional<String> refusal() {
+    for (Map.Entry<Key, Integer> size : sizes.entrySet()) {
+      count(size.getKey(), size.getValue());
+    }
     Optional<String> refusal = firstExcess();
     if (refusal.isEmpty() || deletions.isEmpty()) {
       return refusal;
@@ -71,19 +83,25 @@ public final class QuotaCheck {
     Optional<Key> after = Optional.empty();
     do {
       Keyspace.Slice slice = keyspace.scan(range, after, keyspace.revision(), Integer.MAX_VALUE);
-      slice.items().forEach(item -> sizes.putIfAbsent(item.key(), 0));
+      for (KeyValue item : slice.items()) {
+        Key key = item.key();
+        if (!sizes.containsKey(key) && !Iterables.any(subtracted, it -> it.contains(key))) {
+          count(key, 0);
+        }
+      }
       after = slice.resumeAfter();
     } while (after.isPresent());
+    subtracted.add(range);
+  }
+
+  private void count(Key key, int newSize) {
+    for (Quotas.Counter counter : keyspace.quotas().covering(key)) {
+      Amount change = Amount.ofChange(keyspace.bytesOf(key), newSize);
+      growths.merge(counter, new Growth(change, change.keys() > 0), Growth::plus);
+    }
   }
 
   private Optional<String> firstExcess() {
-    var growths = new LinkedHashMap<Quotas.Counter, Growth>();
-    for (Map.Entry<Key, Integer> size : sizes.entrySet()) {
-      for (Quotas.Counter counter : keyspace.quotas().covering(size.getKey())) {
-        Amount change = Amount.ofChange(keyspace.bytesOf(size.getKey()), size.getValue());
-        growths.merge(counter, new Growth(change, change.keys() > 0), Growth::plus);
-      }
-    }
     for (Map.Entry<Quotas.Counter, Growth> entry : growths.entrySet()) {
       Quotas.Counter counter = entry.getKey();
       Growth growth = entry.getValue();
