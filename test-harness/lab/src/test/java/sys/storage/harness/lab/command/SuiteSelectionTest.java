@@ -86,7 +86,7 @@ class SuiteSelectionTest {
             0,
             """
         scripts/suites list release && echo test-release
-        grep -ohE '(^|run: )make [a-z -]*' "$0/.ci/run" "$0/.github/workflows/nightly.yml" | xargs -n 1""");
+        grep -ohE '(^|^nice -n 19 |run: )make [a-z -]*' "$0/.ci/run" "$0/.github/workflows/nightly.yml" | xargs -n 1""");
     assertThat(deep.lines()).hasSizeGreaterThan(25).isSubsetOf(scheduled.lines().toList());
   }
 
