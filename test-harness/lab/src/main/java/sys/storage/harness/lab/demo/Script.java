@@ -129,6 +129,15 @@ final class Script {
                   () -> "no member is the leader in a term later than " + leader.term());
           awaitWrite("a write after the kill");
           narrator.say("%s leads in term %d".formatted(next.name(), next.term()));
+          // The status may still be from before the kill, and the next step would then include the
+          // member's restart.
+          Await.until(
+              "the return of " + leader.name(),
+              SCALE_LIMIT,
+              () ->
+                  members.observe().stream()
+                      .anyMatch(it -> it.name().equals(leader.name()) && it.term() >= next.term()),
+              cluster::describe);
           cluster.awaitReady(5, SCALE_LIMIT);
         });
     settle(load);
