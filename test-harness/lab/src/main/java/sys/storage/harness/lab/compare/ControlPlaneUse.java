@@ -154,6 +154,12 @@ final class ControlPlaneUse {
       }
     }
     Reading after = read();
+    long failed = kubelets.failedNodes();
+    if (failed > 0) {
+      throw new LaboratoryException(
+          "%s: %d Kubernetes nodes are not ready, which changes the load; try again on an idle machine"
+              .formatted(name, failed));
+    }
     report(name, before, after, kubelets.running().size());
     return after;
   }

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -42,6 +43,10 @@ final class SimulatedKubelets implements ResourceEventHandler<Pod>, AutoCloseabl
   private final ScheduledExecutorService threads =
       new ScheduledThreadPoolExecutor(8, new ThreadPoolExecutor.DiscardPolicy());
 
+  /** Behind a backlog of pods, the renewals would be so late that their Kubernetes nodes fail. */
+  private final ScheduledExecutorService renewals =
+      new ScheduledThreadPoolExecutor(4, new ThreadPoolExecutor.DiscardPolicy());
+
   SimulatedKubelets(KubernetesClient client) {
     this.client = client;
     this.pods =
@@ -71,6 +76,13 @@ final class SimulatedKubelets implements ResourceEventHandler<Pod>, AutoCloseabl
         .toList();
   }
 
+  /** Counts the Kubernetes nodes that the control plane takes for failed. */
+  long failedNodes() {
+    return client.nodes().list().getItems().stream()
+        .filter(it -> !Readiness.isNodeReady(it))
+        .count();
+  }
+
   private void register(String name) {
     var node =
         new NodeBuilder()
@@ -95,11 +107,13 @@ final class SimulatedKubelets implements ResourceEventHandler<Pod>, AutoCloseabl
             .withNewSpec()
             .withHolderIdentity(name)
             .withLeaseDurationSeconds(40)
+            // If the node controller first sees a lease without this time, it ignores all renewals.
+            .withRenewTime(ZonedDateTime.now(ZoneOffset.UTC))
             .endSpec()
             .build();
     var lease = new AtomicReference<>(client.resource(first).create());
     var _ =
-        threads.scheduleAtFixedRate(
+        renewals.scheduleAtFixedRate(
             checked(() -> lease.set(renew(Objects.requireNonNull(lease.get())))),
             0,
             RENEWAL_MILLIS,
@@ -192,5 +206,6 @@ final class SimulatedKubelets implements ResourceEventHandler<Pod>, AutoCloseabl
   public void close() {
     pods.close();
     threads.shutdownNow();
+    renewals.shutdownNow();
   }
 }
