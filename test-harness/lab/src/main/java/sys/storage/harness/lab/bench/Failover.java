@@ -80,6 +80,7 @@ final class Failover {
                   () -> members.leader().filter(now -> now.term() > leader.term()),
                   () -> "no member is the leader in a later term");
               electedNanos.set(System.nanoTime() - killedNanos);
+              members.awaitReturnOf(leader, Bench.READY_WITHIN);
               cluster.awaitReady(3, Bench.READY_WITHIN);
             });
     return new Kill(electedNanos.get() / 1e6, clients);

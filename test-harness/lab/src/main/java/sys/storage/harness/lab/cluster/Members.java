@@ -92,6 +92,20 @@ public final class Members implements AutoCloseable {
         .max((a, b) -> Long.compare(term(a.node()), term(b.node())));
   }
 
+  /**
+   * Waits until a killed leader has rejoined. Waiting for a ready cluster is not enough, because
+   * its status may still be from before the kill.
+   */
+  public void awaitReturnOf(MemberView killed, Duration limit) {
+    Await.until(
+        "the return of " + killed.name(),
+        limit,
+        () ->
+            observe().stream()
+                .anyMatch(it -> it.name().equals(killed.name()) && it.term() > killed.term()),
+        () -> "it reports no term later than " + killed.term());
+  }
+
   /** Returns whether the leader's configuration is joint, or empty if there is no leader. */
   public Optional<Boolean> joint() {
     return leader()

@@ -129,15 +129,7 @@ final class Script {
                   () -> "no member is the leader in a term later than " + leader.term());
           awaitWrite("a write after the kill");
           narrator.say("%s leads in term %d".formatted(next.name(), next.term()));
-          // The status may still be from before the kill, and the next step would then include the
-          // member's restart.
-          Await.until(
-              "the return of " + leader.name(),
-              SCALE_LIMIT,
-              () ->
-                  members.observe().stream()
-                      .anyMatch(it -> it.name().equals(leader.name()) && it.term() >= next.term()),
-              cluster::describe);
+          members.awaitReturnOf(leader, SCALE_LIMIT);
           cluster.awaitReady(5, SCALE_LIMIT);
         });
     settle(load);
