@@ -94,9 +94,9 @@ final class ReadBarrier {
             status.term(),
             route.link().ask(kind, NOTHING, Runnable::run).thenApply(ForwardedResponse::toRead));
     // The leader answers when it has executed its log, so a long command delays the answer.
-    CompletableFuture<Boolean> prompt =
+    CompletableFuture<Boolean> answeredInTime =
         lag.orElse(answer.thenApply(_ -> true), TimeoutSweeper.EarlyEnd.NEVER, false);
-    return prompt.thenCompose(
+    return answeredInTime.thenCompose(
         inTime -> {
           if (!inTime) {
             letNextBegin.run();

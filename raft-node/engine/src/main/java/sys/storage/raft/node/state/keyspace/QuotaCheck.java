@@ -65,7 +65,10 @@ public final class QuotaCheck {
     }
   }
 
-  /** Returns why the command must be refused, if it must. Call this once, after all changes. */
+  /**
+   * Returns why the command must be refused, if it must. Call this once, after adding its
+   * operations.
+   */
   public Optional<String> refusal() {
     for (Map.Entry<Key, Integer> size : sizes.entrySet()) {
       count(size.getKey(), size.getValue());
