@@ -32,7 +32,7 @@ final class CompatibilityTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"raftclusters", "raftbackups"})
+  @ValueSource(strings = {"raftclusters", "raftbackups", "raftusers"})
   void resourceFieldsRemain(String resource) throws IOException {
     assertKept(
         resource,
