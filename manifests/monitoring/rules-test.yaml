@@ -46,6 +46,28 @@ tests:
         exp_samples:
           - {labels: '{alertname="RaftNoLeader"}', value: 1}
           - {labels: '{alertname="RaftQuorumLost"}', value: 1}
+  - name: a read replica does not make up for a voter
+    interval: 1m
+    input_series:
+      - {series: 'raftcluster_operator_pass_seconds_count{namespace="o"}', values: '0+30x90'}
+      - {series: 'up{namespace="n", raftcluster="demo", pod="demo-0"}', values: '1x14 stale'}
+      - {series: 'up{namespace="n", raftcluster="demo", pod="demo-1"}', values: '1x9 0x4 stale'}
+      - {series: 'up{namespace="n", raftcluster="demo", pod="demo-read-0"}', values: '1x20'}
+      - {series: 'etcd_server_is_learner{namespace="n", raftcluster="demo", pod="demo-0"}', values: '0x14 stale'}
+      - {series: 'etcd_server_is_learner{namespace="n", raftcluster="demo", pod="demo-read-0"}', values: '1x20'}
+      - {series: 'raft_voters{namespace="n", raftcluster="demo", pod="demo-read-0"}', values: '3x20'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 9m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 13m
+        exp_samples:
+          - {labels: '{alertname="RaftQuorumLost"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 19m
+        exp_samples:
+          - {labels: '{alertname="RaftQuorumLost"}', value: 1}
   - name: all members are gone
     interval: 1m
     input_series:

@@ -19,10 +19,12 @@ spec:
             runbook_url: docs/repair/alerts.md#raftnoleader
         - alert: RaftQuorumLost
           # If no member responds, use the last known number of voters.
+          # Read replicas and other learners count as 0, so that the sum exists if only they are left.
           expr: >-
             ((max by (namespace, raftcluster) (raft_voters) > 0
             or max by (namespace, raftcluster) (last_over_time(raft_voters[1d]))) > 0)
-            >= 2 * sum by (namespace, raftcluster) (up{raftcluster!=""})
+            >= 2 * sum by (namespace, raftcluster)
+            (0 * up{raftcluster!=""} and on (namespace, pod) etcd_server_is_learner == 1 or up{raftcluster!=""})
           for: 1m
           labels: {severity: critical}
           annotations:

@@ -67,6 +67,33 @@ class MonitoringTest {
   }
 
   @Test
+  void aReadReplicaDoesNotRaiseTheMembersThatMayFail(
+      Laboratory laboratory, Clusters clusters, @TempDir Path home) throws IOException {
+    clusters.create("spare", 3).cluster().patch("{\"spec\":{\"readReplicas\":1}}");
+    JsonNode panel =
+        dashboard().findParents("gridPos").stream()
+            .filter(it -> it.path("title").asText().equals("Members that may still fail"))
+            .findFirst()
+            .orElseThrow();
+    String withAllFourInTouch =
+        forCluster("spare", panel.findValue("expr").asText())
+            + " and sum(etcd_server_has_leader{raftcluster=\"spare\"}) == 4";
+    int port = FreePorts.next();
+    Process prometheus = start(laboratory, home, port);
+    try {
+      JsonNode shown =
+          await()
+              .atMost(LIMIT)
+              .ignoreExceptionsInstanceOf(IOException.class)
+              .until(() -> result(port, withAllFourInTouch), it -> !it.isEmpty());
+      assertThat(shown.at("/0/value/1").asText()).isEqualTo("1");
+    } finally {
+      prometheus.destroy();
+      prometheus.onExit().join();
+    }
+  }
+
+  @Test
   void membersWithTlsAreAskedByTheirCertificates(
       Laboratory laboratory, Clusters clusters, @TempDir Path home) throws IOException {
     TestCluster test = clusters.create("sealed", 3);
@@ -146,15 +173,23 @@ class MonitoringTest {
     }
   }
 
+  private static JsonNode dashboard() throws IOException {
+    return Json.MAPPER.readTree(
+        ROOT.resolve("manifests/monitoring/dashboards/cluster.json").toFile());
+  }
+
+  private static String forCluster(String cluster, String query) {
+    return query
+        .replace("$namespace", "default")
+        .replace("$raftcluster", cluster)
+        .replace("$__rate_interval", "1m");
+  }
+
   private static List<String> queries(String cluster) throws IOException {
-    JsonNode dashboard =
-        Json.MAPPER.readTree(ROOT.resolve("manifests/monitoring/dashboards/cluster.json").toFile());
     List<String> queries =
-        dashboard.findValuesAsText("expr").stream()
+        dashboard().findValuesAsText("expr").stream()
             .filter(query -> !query.endsWith("== 1")) // Only while something is the case.
-            .map(query -> query.replace("$namespace", "default"))
-            .map(query -> query.replace("$raftcluster", cluster))
-            .map(query -> query.replace("$__rate_interval", "1m"))
+            .map(query -> forCluster(cluster, query))
             .toList();
     assertThat(queries).hasSizeGreaterThan(10);
     return queries;
