@@ -92,6 +92,9 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
 
   private volatile boolean authRequired;
 
+  /** The revision at the last call of {@link #reclaimMemory}. */
+  private volatile long reclaimedRevision;
+
   /** What is read without the lock. All components describe the state after the same entry. */
   private record Summary(
       long appliedIndex,
@@ -430,12 +433,32 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
 
   @Override
   public void reclaimMemory() {
+    reclaimMemory(System.nanoTime());
+  }
+
+  /** Like {@link #reclaimMemory()}, at the given {@link System#nanoTime}. */
+  void reclaimMemory(long nanos) {
+    expireIfIdle(nanos);
     boolean more = summary.hasSurplus();
     for (int slice = 0; more && slice < RECLAIMED_SLICES; slice++) {
       lock.yieldToWaiters();
       lock.lockWrite();
       try {
         more = keyspace.compactor().discardSlice();
+        publish();
+      } finally {
+        lock.unlockWrite();
+      }
+    }
+  }
+
+  /** Each write expires old history too, so a busy member need not compete for the lock. */
+  private void expireIfIdle(long nanos) {
+    boolean idle = reclaimedRevision == summary.revision();
+    reclaimedRevision = summary.revision();
+    if (idle && lock.tryLockWrite()) {
+      try {
+        keyspace.compactor().expire(nanos);
         publish();
       } finally {
         lock.unlockWrite();

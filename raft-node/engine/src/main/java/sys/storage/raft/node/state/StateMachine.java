@@ -78,8 +78,8 @@ public interface StateMachine {
   long memoryBytes();
 
   /**
-   * Frees memory that a finished snapshot, read or compaction has left behind. Writes do that too,
-   * but a full member accepts none. May block.
+   * Frees expired history, and memory that a finished snapshot, read or compaction has left behind.
+   * Writes do that too, but a full or idle member gets none. Call this regularly. May block.
    */
   default void reclaimMemory() {}
 

@@ -30,6 +30,7 @@ import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.HistoryPins;
 import sys.storage.raft.node.state.history.HistoryRetention;
 import sys.storage.raft.node.state.keyspace.Keyspace;
+import sys.storage.raft.node.state.read.StateHash;
 import sys.storage.raft.node.state.settings.MemoryLimit;
 import sys.storage.raft.node.state.settings.ReplicatedSettings;
 
@@ -106,6 +107,34 @@ class RetainedHistoryTest {
     assertThat(member.state.oldestRevision()).isEqualTo(399);
     assertThat(member.state.firstWatched()).isEqualTo(399);
     assertThat(member.state.oldestRevisionAge().toSeconds()).isBetween(601L, 700L);
+  }
+
+  @Test
+  void anIdleMemberKeepsARevisionForTenMinutes() {
+    overwrite(member, 100, "v");
+    member.rest(Duration.ofMinutes(7));
+    assertThat(member.state.oldestRevision()).isZero();
+  }
+
+  @Test
+  void anIdleMemberFreesItsExpiredHistoryButKeepsTheMinimum() throws EtcdFailure {
+    overwrite(member, 150, LARGE);
+    StateHash before = member.state.hash();
+    member.rest(TEN_MINUTES.plusSeconds(1));
+    assertThat(member.state.historyBytes()).isLessThan(2 << 20);
+    assertThat(member.state.oldestRevision()).isEqualTo(145);
+    assertThat(read(member, "k", 145).orElseThrow().modRevision()).isEqualTo(145);
+    assertThat(member.state.hash()).isEqualTo(before);
+  }
+
+  @Test
+  void historyThatExpiresDoesNotDisturbASnapshot() throws IOException {
+    overwrite(member, 100, "v");
+    byte[] undisturbed = member.snapshot();
+    try (StateCapture capture = member.state.capture()) {
+      member.rest(Duration.ofDays(1));
+      assertThat(StateDriver.write(capture)).isEqualTo(undisturbed);
+    }
   }
 
   @Test

@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -80,6 +81,12 @@ public final class StateDriver implements AutoCloseable {
     long index = state.appliedIndex() + 1;
     var entry = Entry.create(index, 1, index, Entry.Kind.COMMAND, StandbyCodec.encode(command));
     var unused = state.apply(List.of(entry));
+  }
+
+  /** Makes the member's regular checks, as they would be after a time without entries. */
+  void rest(Duration time) {
+    state.reclaimMemory();
+    state.reclaimMemory(System.nanoTime() + time.toNanos());
   }
 
   public static Operation put(String key, String value) {

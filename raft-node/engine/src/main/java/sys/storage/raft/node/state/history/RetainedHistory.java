@@ -76,13 +76,27 @@ public final class RetainedHistory {
    * @param dataBytes the memory of the state without its history
    */
   public void trim(long required, long dataBytes) {
-    long unexpired =
-        clockMillis < heldUntilMillis
-            ? 0
-            : times.writtenBefore(clockMillis - retention.time().toMillis());
-    long from = Math.clamp(unexpired, first, required + 1);
+    long from = firstUnexpired(clockMillis, required);
     giveUpBefore(
         history.firstWithin(retention.roomBeside(dataBytes), from, required + 1), required);
+  }
+
+  /**
+   * Gives up the revisions that have become too old since the last write.
+   *
+   * @param nanos the current {@link System#nanoTime}
+   * @param required the oldest revision that the history limits keep
+   */
+  public void expire(long nanos, long required) {
+    giveUpBefore(firstUnexpired(times.clockAt(nanos), required), required);
+  }
+
+  private long firstUnexpired(long nowMillis, long required) {
+    long unexpired =
+        nowMillis < heldUntilMillis
+            ? 0
+            : times.writtenBefore(nowMillis - retention.time().toMillis());
+    return Math.clamp(unexpired, first, required + 1);
   }
 
   /**

@@ -60,6 +60,15 @@ public final class RevisionTimes {
   }
 
   /**
+   * Estimates the log time at a {@link System#nanoTime}, for a member that gets no entries. The
+   * estimate is too early if this process has taken the newest mark from a snapshot or an old
+   * entry.
+   */
+  long clockAt(long nanos) {
+    return start == end ? 0 : millis[end - 1] + TimeUnit.NANOSECONDS.toMillis(nanos - markedNanos);
+  }
+
+  /**
    * Returns the time of the oldest mark as a {@link System#nanoTime}. The result is too late if
    * this process has taken the newest mark from a snapshot or an old entry.
    */

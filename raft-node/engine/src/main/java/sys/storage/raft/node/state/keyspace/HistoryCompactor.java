@@ -175,6 +175,18 @@ public final class HistoryCompactor {
     }
   }
 
+  /**
+   * Lets the retained history age without a write. The log alone decides which revisions a command
+   * may read, so those are not affected.
+   *
+   * @param nanos the current {@link System#nanoTime}
+   */
+  public void expire(long nanos) {
+    if (compacted.isPresent()) {
+      retained.expire(nanos, required);
+    }
+  }
+
   /** Compacts the history before a revision, which must exist. That revision stays readable. */
   public void compact(long revision) {
     requireFrom(revision);
