@@ -73,7 +73,7 @@ rules:
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, create, patch, delete]
-  # To publish each cluster's CA.
+  # To publish each cluster's CA, and to withdraw it when TLS is turned off.
   - apiGroups: [""]
     resources: [configmaps]
     verbs: [get, create, patch, delete]
