@@ -58,7 +58,7 @@ class DeletionTest {
     test.cluster().create(next);
     test.awaitReady(3);
     assertThat(test.cluster().status().clusterId()).isNotEqualTo(former);
-    assertThat(test.members()).allMatch(member -> member.revision() == 0);
+    assertThat(test.answeringMembers()).allMatch(member -> member.revision() == 0);
   }
 
   private static List<String> named(String cluster, KubernetesClient kubernetes) {

@@ -31,7 +31,7 @@ class DisksTest {
   }
 
   private static List<Optional<UUID>> disks(TestCluster test) {
-    return test.members().stream().map(TestCluster::incarnation).toList();
+    return test.answeringMembers().stream().map(TestCluster::incarnation).toList();
   }
 
   private static List<String> podUids(TestCluster test) {

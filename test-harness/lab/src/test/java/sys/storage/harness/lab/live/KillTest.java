@@ -25,14 +25,14 @@ class KillTest {
         test.awaitReady(3);
         test.awaitWrites(100);
       }
-      List<MemberView> all = test.members();
+      List<MemberView> all = test.answeringMembers();
       test.kill(all);
       for (MemberView victim : all) {
         test.awaitThat(victim.name() + " is another process", () -> restarted(test, victim));
       }
       test.awaitReady(3);
       test.awaitWrites(100);
-      assertThat(test.members())
+      assertThat(test.answeringMembers())
           .extracting(TestCluster::incarnation)
           .isEqualTo(all.stream().map(TestCluster::incarnation).toList());
     }

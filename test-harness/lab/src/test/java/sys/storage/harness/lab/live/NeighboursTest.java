@@ -25,7 +25,7 @@ class NeighboursTest {
       first.delete();
       TestCluster second = clusters.create("twice", 3);
       assertThat(second.cluster().status().clusterId()).isNotEqualTo(clusterId);
-      assertThat(second.members()).allMatch(member -> member.revision() == 0);
+      assertThat(second.answeringMembers()).allMatch(member -> member.revision() == 0);
       stays.awaitWrites(50);
       assertThat(stays.failedOperations()).isEmpty();
     }

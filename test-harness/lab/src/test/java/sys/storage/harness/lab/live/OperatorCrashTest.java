@@ -1,7 +1,6 @@
 package sys.storage.harness.lab.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static sys.storage.harness.patience.Eventually.await;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -121,7 +120,7 @@ class OperatorCrashTest {
     }
     int before = logs.getFirst().configurations().size();
     var pods = new Pods();
-    UUID disk = disk();
+    UUID disk = test.disk("crash-2");
     operators.begin(change.callFault());
     try (var steps = new ShownSteps(test.cluster())) {
       ask(story);
@@ -150,7 +149,7 @@ class OperatorCrashTest {
     assertThat(all.getLast().index()).isEqualTo(test.cluster().status().configurationIndex());
     assertThat(all).extracting(Appended::index).isSorted().doesNotHaveDuplicates();
     assertThat(all).extracting(Appended::operatorEpoch).isSorted();
-    assertThat(disk().equals(disk))
+    assertThat(test.disk("crash-2").equals(disk))
         .as("crash-2 has the disk that it had")
         .isEqualTo(story != Story.REPLACE);
     assertThat(pods.restarted()).isEqualTo(story.restarted());
@@ -163,13 +162,6 @@ class OperatorCrashTest {
     load.close();
     test.assertNothingLost();
     assertThat(logs.getLast().configurations()).isEqualTo(logs.getFirst().configurations());
-  }
-
-  /** The identity of the disk of {@code crash-2}. */
-  private UUID disk() {
-    return await("crash-2 answers")
-        .until(() -> TestCluster.incarnation(test.member("crash-2")), Optional::isPresent)
-        .orElseThrow();
   }
 
   private void ask(Story story) {

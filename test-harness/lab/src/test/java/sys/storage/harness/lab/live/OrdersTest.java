@@ -3,7 +3,6 @@ package sys.storage.harness.lab.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,13 +18,6 @@ class OrdersTest {
 
   private static final int WRITES = 100;
 
-  private static Optional<UUID> incarnation(TestCluster test, String name) {
-    return test.members().stream()
-        .filter(member -> member.name().equals(name))
-        .findFirst()
-        .flatMap(TestCluster::incarnation);
-  }
-
   private static void write(TestCluster test) {
     try (FollowingLoad _ = test.startLoad()) {
       test.awaitWrites(WRITES);
@@ -36,7 +28,7 @@ class OrdersTest {
   void theLeaderIsReplacedByAnnotationUnderLoad(Clusters clusters) throws IOException {
     TestCluster test = clusters.create("replaced", 3);
     String victim = test.leader().name();
-    Optional<UUID> before = incarnation(test, victim);
+    UUID before = test.disk(victim);
     try (FollowingLoad _ = test.startLoad()) {
       test.awaitWrites(WRITES);
       test.annotate(Annotations.REPLACE_MEMBER, victim);
@@ -44,7 +36,7 @@ class OrdersTest {
           "the order is carried out",
           () ->
               test.annotation(Annotations.REPLACE_MEMBER).isEmpty()
-                  && !incarnation(test, victim).equals(before));
+                  && !test.disk(victim).equals(before));
       test.awaitReady(3);
       test.awaitWrites(WRITES);
     }
@@ -55,7 +47,7 @@ class OrdersTest {
   void aClusterSleepsAndWakesUpWithItsDisks(Clusters clusters) throws IOException {
     TestCluster test = clusters.create("sleeper", 3);
     write(test);
-    Optional<UUID> disk = incarnation(test, "sleeper-1");
+    UUID disk = test.disk("sleeper-1");
     test.cluster().scale(0);
     test.awaitThat(
         "all pods are gone",
@@ -64,7 +56,7 @@ class OrdersTest {
     assertThat(test.cluster().claims()).isEqualTo(3);
     test.cluster().scale(3);
     test.awaitReady(3);
-    assertThat(incarnation(test, "sleeper-1")).isEqualTo(disk);
+    assertThat(test.disk("sleeper-1")).isEqualTo(disk);
     test.assertNothingLost();
   }
 
@@ -76,7 +68,7 @@ class OrdersTest {
     // The leader holds everything that was acknowledged.
     String survivor = test.leader().name();
     String former = test.cluster().status().clusterId();
-    Optional<UUID> disk = incarnation(test, survivor);
+    UUID disk = test.disk(survivor);
     for (MemberView member : test.members()) {
       if (!member.name().equals(survivor)) {
         test.wipe(member);
@@ -91,7 +83,7 @@ class OrdersTest {
             !test.cluster().status().clusterId().equals(former)
                 && test.annotation(Annotations.FORCE_NEW_CLUSTER).isEmpty());
     test.awaitReady(3);
-    assertThat(incarnation(test, survivor)).isEqualTo(disk);
+    assertThat(test.disk(survivor)).isEqualTo(disk);
     // The new cluster skips revisions (rule 22), so the revisions no longer count the writes.
     assertThat(test.leader().revision()).isGreaterThan(1_000_000_000L);
     test.assertNothingLost(true);

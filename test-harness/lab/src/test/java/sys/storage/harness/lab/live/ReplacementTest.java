@@ -37,12 +37,12 @@ class ReplacementTest {
         Watch _ = test.cluster().watch(seen::add, () -> {})) {
       test.awaitWrites(100);
       oldIncarnations.addAll(
-          test.members().stream()
+          test.answeringMembers().stream()
               .map(member -> TestCluster.incarnation(member).orElseThrow().toString())
               .toList());
       MemberView leader = test.leader();
       MemberView victim =
-          test.members().stream()
+          test.answeringMembers().stream()
               .filter(member -> !member.name().equals(witness.name())) // Another may lead by now.
               .filter(member -> !member.name().equals(leader.name()))
               .findFirst()

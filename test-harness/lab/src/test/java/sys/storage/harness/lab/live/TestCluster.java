@@ -110,6 +110,32 @@ final class TestCluster implements AutoCloseable {
     return members.observe();
   }
 
+  /**
+   * Waits for an observation in which every member has reported its status. Assertions on a status
+   * need this, because a busy member can miss the short timeout of a single observation.
+   */
+  List<MemberView> answeringMembers() {
+    return await("every member answers")
+        .atMost(LIMIT)
+        .until(
+            this::members,
+            all -> !all.isEmpty() && all.stream().allMatch(it -> status(it).isPresent()));
+  }
+
+  /** Waits until the member answers, and returns the identity of its disk. */
+  UUID disk(String name) {
+    return await(name + " tells its disk")
+        .atMost(LIMIT)
+        .until(
+            () ->
+                members().stream()
+                    .filter(it -> it.name().equals(name))
+                    .findFirst()
+                    .flatMap(TestCluster::incarnation),
+            Optional::isPresent)
+        .orElseThrow();
+  }
+
   MemberView member(String name) {
     return members().stream()
         .filter(member -> member.name().equals(name))
@@ -198,12 +224,7 @@ final class TestCluster implements AutoCloseable {
             .getSpec()
             .getHostPath()
             .getPath();
-    UUID disk =
-        await(member.name() + " tells its disk")
-            .atMost(LIMIT)
-            .until(() -> incarnation(member(member.name())), Optional::isPresent)
-            .orElseThrow();
-    return new MemberLog(Path.of(directory), disk);
+    return new MemberLog(Path.of(directory), disk(member.name()));
   }
 
   List<URI> apiAddresses() {
