@@ -36,6 +36,8 @@ final class SnapshotPolicy {
   /**
    * A measurement of the member.
    *
+   * @param memoryBytes includes the retained history. While that grows, an overwrite adds data, and
+   *     a snapshot would be no smaller than the log that it replaces
    * @param logBytes the size of the applied entries after the newest snapshot
    * @param replayNanos see {@link ReplayClock#nanos}
    * @param volumeRatio see {@link DiskSpaceMonitor#logRatio}

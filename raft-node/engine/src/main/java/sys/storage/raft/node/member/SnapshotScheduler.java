@@ -206,7 +206,7 @@ final class SnapshotScheduler implements Work {
         newest.index(),
         newest.sizeBytes(),
         applied,
-        state.memoryBytes(),
+        state.memoryBytesWithRetained(),
         logBytes,
         replay.nanos(),
         volume.logRatio());

@@ -106,6 +106,7 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
       long keysHash,
       int featureLevel,
       long memoryBytes,
+      long retainedBytes,
       long historyBytes,
       OptionalLong oldestNanos,
       boolean hasSurplus,
@@ -214,6 +215,7 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
             keyspace.keysHash(),
             data.sessions().level(),
             keyspace.memoryBytes() - keyspace.compactor().dispensableBytes(),
+            keyspace.compactor().retainedBytes(),
             keyspace.history().memoryBytes(),
             keyspace.compactor().retained().oldestNanos(),
             keyspace.compactor().surplusBytes() > 0,
@@ -429,6 +431,12 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
   @Override
   public long memoryBytes() {
     return summary.memoryBytes();
+  }
+
+  @Override
+  public long memoryBytesWithRetained() {
+    Summary now = summary;
+    return now.memoryBytes() + now.retainedBytes();
   }
 
   @Override

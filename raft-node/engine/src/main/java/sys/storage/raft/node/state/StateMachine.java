@@ -74,8 +74,16 @@ public interface StateMachine {
    */
   int featureLevel();
 
-  /** The off-heap memory that the state uses. Never blocks. */
+  /** The off-heap memory that the state needs, without dispensable history. Never blocks. */
   long memoryBytes();
+
+  /**
+   * Like {@link #memoryBytes}, but with the retained history, which a snapshot holds too. Never
+   * blocks.
+   */
+  default long memoryBytesWithRetained() {
+    return memoryBytes();
+  }
 
   /**
    * Frees expired history, and memory that a finished snapshot, read or compaction has left behind.

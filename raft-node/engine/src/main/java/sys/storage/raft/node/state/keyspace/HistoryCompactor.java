@@ -240,6 +240,11 @@ public final class HistoryCompactor {
     return history.memoryBytes() - (history.end() - history.startOf(firstIndispensable()));
   }
 
+  /** Returns the size of the dispensable changes that the retention keeps. */
+  public long retainedBytes() {
+    return Math.max(0, history.startOf(firstIndispensable()) - history.startOf(firstNeeded()));
+  }
+
   /** Returns the size of the changes that can be discarded at any time. */
   public long surplusBytes() {
     return history.bytesBefore(firstNeeded());
