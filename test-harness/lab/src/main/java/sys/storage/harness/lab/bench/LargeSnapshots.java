@@ -49,6 +49,9 @@ final class LargeSnapshots {
 
   void measureCycle() throws InterruptedException {
     int leader = load.leader();
+    // The first cycle also holds the log that loaded the data, so it is longer than all later ones.
+    Reading loaded = awaitSaved(leader);
+    writeUntil(leader, loaded, it -> it.hasBegunSnapshotSince(loaded));
     Reading first = awaitSaved(leader);
     List<Reading> approach = writeUntil(leader, first, it -> it.hasBegunSnapshotSince(first));
     Reading due = approach.get(approach.size() - 2);
