@@ -38,6 +38,7 @@ import sys.storage.raft.node.disk.CorruptionException;
 import sys.storage.raft.node.disk.DiskTrouble;
 import sys.storage.raft.node.fallback.ThreadFallback;
 import sys.storage.raft.node.host.SystemdNotifier;
+import sys.storage.raft.node.limits.OldGeneration;
 import sys.storage.raft.node.limits.ProcessSizing;
 import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberOptions;
@@ -276,6 +277,7 @@ public final class Main implements Callable<Integer> {
         SingleMember.createIfBlank(process.node());
         ThreadFallback.PROCESS.start("announce", () -> SingleMember.announce(process, settings));
       }
+      OldGeneration.collectPeriodically();
       SystemdNotifier.run(System.getenv(), process::health);
       new CountDownLatch(1).await();
       return 0;
