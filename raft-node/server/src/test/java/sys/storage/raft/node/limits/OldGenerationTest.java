@@ -79,13 +79,16 @@ class OldGenerationTest {
 
     public static void main(String[] arguments) {
       List<byte[]> live = promote(Integer.parseInt(arguments[0]));
-      for (int garbage = 1; garbage <= Integer.parseInt(arguments[1]); garbage++) {
-        var unused = promote(1);
-        if (garbage % Integer.parseInt(arguments[2]) == 0) {
-          OldGeneration.collectIfGrown();
+      try {
+        for (int garbage = 1; garbage <= Integer.parseInt(arguments[1]); garbage++) {
+          var unused = promote(1);
+          if (garbage % Integer.parseInt(arguments[2]) == 0) {
+            OldGeneration.collectIfGrown();
+          }
         }
+      } finally {
+        Reference.reachabilityFence(live);
       }
-      Reference.reachabilityFence(live);
       MemoryPoolMXBean old =
           ManagementFactory.getMemoryPoolMXBeans().stream()
               .filter(pool -> pool.getName().equals(OldGeneration.POOL))
