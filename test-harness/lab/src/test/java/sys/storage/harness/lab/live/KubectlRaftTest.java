@@ -103,6 +103,10 @@ class KubectlRaftTest {
     if (!SharedLaboratory.isReal()) {
       words.add("--kubeconfig=" + laboratory.home().kubeconfig());
     }
+    if (command.equals("etcdctl")) {
+      // By default, a login may take only 2 s, which a new member exceeds on a busy machine.
+      words.addAll(List.of("--dial-timeout=1m", "--command-timeout=1m"));
+    }
     words.addAll(List.of(arguments));
     Commands.Said said = Commands.attempt(LIMIT, words.toArray(String[]::new));
     assertThat(said.exitCode()).as(said.output()).isEqualTo(exitCode);
