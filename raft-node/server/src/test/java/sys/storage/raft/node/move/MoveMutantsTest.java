@@ -30,6 +30,15 @@ class MoveMutantsTest {
           "sys.storage.raft.node.standby.etcd.EtcdComparison",
           List.of(new Edit.CallGives("conclude", "isEmpty", true)));
 
+  /**
+   * A leader compares some keys whenever it opens a watch on etcd, as after an election on a busy
+   * machine. It would then find the loss before the check that each test is about.
+   */
+  private static final Mutant.Change TRUSTS_EACH_NEW_WATCH =
+      new Mutant.Change(
+          "sys.storage.raft.node.standby.etcd.HistoryGuard",
+          List.of(new Edit.CallGives("contradiction", "isEmpty", true)));
+
   @Test
   void theComparisonFindsADroppedRevision() {
     kill(
@@ -37,7 +46,8 @@ class MoveMutantsTest {
             "a dropped revision",
             "users rely on the comparison before they switch",
             killedBy("the stores differ"),
-            DROPS_A_REVISION));
+            DROPS_A_REVISION,
+            TRUSTS_EACH_NEW_WATCH));
   }
 
   @Test
@@ -48,6 +58,7 @@ class MoveMutantsTest {
             "the test must not rely on the product's own checks",
             killedBy("where the watch saw"),
             DROPS_A_REVISION,
+            TRUSTS_EACH_NEW_WATCH,
             FINDS_NO_DIFFERENCE));
   }
 
