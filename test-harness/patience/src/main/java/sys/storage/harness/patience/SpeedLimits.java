@@ -17,11 +17,6 @@ public final class SpeedLimits implements AutoCloseable {
     judge(what, taken, limit, processor.soFar());
   }
 
-  /** Whether other processes have kept the machine busy since the test began. */
-  public boolean wasBusy() {
-    return processor.soFar().filter(ProcessorUse.Seen::wasBusy).isPresent();
-  }
-
   static void judge(String what, Duration taken, Duration limit, Optional<ProcessorUse.Seen> seen) {
     if (taken.compareTo(limit) <= 0) {
       return;

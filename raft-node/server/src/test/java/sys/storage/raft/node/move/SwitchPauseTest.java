@@ -20,26 +20,19 @@ class SwitchPauseTest {
 
   @Test
   void aHundredClientsKeepTheirSessions() throws IOException {
-    try {
-      switchWithSessionsOf(Duration.ofSeconds(10));
-    } catch (AssertionError failure) {
-      // A hundred TLS handshakes fit into such a short session only if they get both processors.
-      if (!speed.wasBusy() || !String.valueOf(failure.getMessage()).contains("lost its session")) {
-        throw failure;
-      }
-      System.out.println("move: this machine is too busy for sessions of 10 s");
-      switchWithSessionsOf(Patience.stretched(Duration.ofMinutes(1)));
-    }
-  }
-
-  private void switchWithSessionsOf(Duration session) throws IOException {
     var site = new Site(new Plan(0, false, true, true, true, false, false));
     try (var stores = new Stores(site)) {
       stores.etcd.extraFlags.add("--bcrypt-cost=10"); // This is etcd's default.
       stores.start();
       stores.clients.accounts.enable();
       stores.follow();
-      try (var go = new GoClients(site, site.hosts, stores.etcd.port, 100, session)) {
+      try (var go =
+          new GoClients(
+              site,
+              site.hosts,
+              stores.etcd.port,
+              100,
+              Patience.stretched(Duration.ofSeconds(10)))) {
         go.awaitReady();
         try (var command = stores.beginSwitch()) {
           command.awaitOutput(Stores.STOP_ETCD);
