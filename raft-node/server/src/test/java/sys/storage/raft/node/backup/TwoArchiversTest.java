@@ -63,6 +63,8 @@ class TwoArchiversTest {
   TwoArchiversTest(@TempDir Path directory) throws IOException {
     this.directory = directory;
     this.cluster = TestCluster.of(directory.resolve("data"), 1);
+    // Raising the level changes the hash but not the revision, so a revision would have two hashes.
+    cluster.awaitHighestFeatureLevel();
     this.options =
         new ArchiveOptions(
             "demo",

@@ -134,6 +134,13 @@ public final class TestCluster implements AutoCloseable {
   public void growWithEtcd(int voters) throws IOException {
     addresses.serveEtcd();
     grow(voters);
+    awaitHighestFeatureLevel();
+    // A node opens its etcd port a moment after it has become a member.
+    await().atMost(PATIENCE).until(() -> nodes().stream().allMatch(TestNode::listensForEtcd));
+  }
+
+  /** The leader of a new cluster raises the level in the background, with an entry in the log. */
+  public void awaitHighestFeatureLevel() {
     await()
         .atMost(PATIENCE)
         .until(
@@ -143,8 +150,6 @@ public final class TestCluster implements AutoCloseable {
                         node ->
                             ok(node.admin().status(false)).featureLevel().orElseThrow().present()
                                 >= FeatureLevel.HIGHEST));
-    // A node opens its etcd port a moment after it has become a member.
-    await().atMost(PATIENCE).until(() -> nodes().stream().allMatch(TestNode::listensForEtcd));
   }
 
   public TestNode start(String name) throws IOException {
