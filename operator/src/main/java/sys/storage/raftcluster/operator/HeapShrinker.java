@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Starts a full garbage collection whenever the heap has grown by a quarter.
+ * Starts a full garbage collection whenever the heap has grown by an eighth.
  *
  * <p>The serial collector of Java 25 expands the old generation up to {@code -Xmx} before it
  * collects there. Garbage alone would therefore bring the container close to its memory limit. A
@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 final class HeapShrinker {
 
   private static final Duration INTERVAL = Duration.ofSeconds(2);
-  private static final double MOST_GROWTH = 1.25;
+  private static final double MOST_GROWTH = 1.125;
 
   private final LongSupplier heapBytes;
   private final Runnable collection;

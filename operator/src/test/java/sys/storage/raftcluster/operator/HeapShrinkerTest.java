@@ -26,19 +26,19 @@ final class HeapShrinkerTest {
   }
 
   @Test
-  void garbageIsCollectedEachTimeTheHeapHasGrownByAQuarter() {
-    observe(45, 50, 51, 45, 52);
+  void garbageIsCollectedEachTimeTheHeapHasGrownByAnEighth() {
+    observe(42, 45, 46, 42, 47);
 
-    assertThat(collectedAt).containsExactly(51L, 52L);
+    assertThat(collectedAt).containsExactly(46L, 47L);
   }
 
   @Test
   void theThresholdFollowsTheLiveObjects() {
     live = 80;
-    observe(80, 80, 96);
+    observe(80, 80, 90);
     live = 40;
-    observe(40, 51);
+    observe(40, 46);
 
-    assertThat(collectedAt).containsExactly(80L, 51L);
+    assertThat(collectedAt).containsExactly(80L, 46L);
   }
 }
