@@ -3,8 +3,10 @@ package sys.storage.raft.node.snapshot;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.UUID;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.disk.Disk;
@@ -52,6 +54,24 @@ public final class InitialSnapshotInstaller {
       }
       copy.sync();
     }
+    return checkAndPublish(temporary, file);
+  }
+
+  /**
+   * As {@link #adopt}, but uses up a file on the same volume instead of copying it.
+   *
+   * @param origin names the file in messages
+   */
+  public Adopted consume(Path file, long bytes, Path origin) throws IOException {
+    Path temporary = cleared();
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      channel.truncate(Math.max(0, bytes)).force(true);
+    }
+    disk.rename(file, temporary);
+    return checkAndPublish(temporary, origin);
+  }
+
+  private Adopted checkAndPublish(Path temporary, Path origin) throws IOException {
     UUID clusterId = SnapshotFile.clusterId(disk, temporary);
     return switch (SnapshotFile.check(disk, temporary, clusterId)) {
       case SnapshotFile.Checked.Whole(SnapshotMetadata metadata) -> {
@@ -59,7 +79,7 @@ public final class InitialSnapshotInstaller {
         yield new Adopted(clusterId, metadata);
       }
       case SnapshotFile.Checked.Damaged(String finding) ->
-          throw new IOException("%s is not a valid snapshot: %s".formatted(file, finding));
+          throw new IOException("%s is not a valid snapshot: %s".formatted(origin, finding));
     };
   }
 

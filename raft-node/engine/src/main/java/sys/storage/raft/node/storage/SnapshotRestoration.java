@@ -90,9 +90,7 @@ public final class SnapshotRestoration {
    */
   public SnapshotMetadata restore(Path file, long bytes, ProgressListener progress)
       throws IOException {
-    InitialSnapshotInstaller.Adopted adopted = snapshot.adopt(file, bytes, progress);
-    found(adopted.clusterId(), adopted.metadata());
-    return adopted.metadata();
+    return found(snapshot.adopt(file, bytes, progress));
   }
 
   /** Restores the data of another kind of store, such as etcd. */
@@ -102,6 +100,20 @@ public final class SnapshotRestoration {
         new SnapshotMetadata(1, 1, 0, 1, 0, Configuration.of(List.of(directory.member())), 0);
     snapshot.write(clusterId, first, content);
     found(clusterId, first);
+  }
+
+  /**
+   * Restores the snapshot in {@link #arriving} by moving that file, which saves a copy.
+   *
+   * @param origin names the file in messages
+   */
+  public SnapshotMetadata restoreArrived(long bytes, Path origin) throws IOException {
+    return found(snapshot.consume(arriving(directory), bytes, origin));
+  }
+
+  private SnapshotMetadata found(InitialSnapshotInstaller.Adopted adopted) throws IOException {
+    found(adopted.clusterId(), adopted.metadata());
+    return adopted.metadata();
   }
 
   private void found(UUID clusterId, SnapshotMetadata metadata) throws IOException {

@@ -78,7 +78,8 @@ public final class ExportCommand implements Callable<Integer> {
     }
     var progress = new ProgressPrinter(errors, System::nanoTime);
     Path directory = Objects.requireNonNullElse(file.toAbsolutePath().getParent(), file);
-    try (SourceFile given = key.open(source, directory, progress)) {
+    try (SourceFile given =
+        key.open(source, () -> Files.createTempFile(directory, "decrypted-", ".part"), progress)) {
       if (given.isOfEtcd()) {
         EtcdExport.copy(given.file(), file, progress);
         out.printf("%s is in etcd's format already, so %s is a copy of it.%n", source, file);

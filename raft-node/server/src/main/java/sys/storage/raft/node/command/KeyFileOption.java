@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.ReadableByteChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -26,34 +25,41 @@ final class KeyFileOption {
       description = "File with age keys, one of which opens an encrypted backup.")
   private Optional<String> keyFile = Optional.empty();
 
+  /** Creates an empty file that only its owner can read. */
+  @FunctionalInterface
+  interface PlainCopy {
+    Path create() throws IOException;
+  }
+
   /**
    * Opens a backup. Both commands jump around in it, so an encrypted one is decrypted first.
    *
-   * @param directory holds the plain copy until the result is closed
+   * @param copy is created once a key fits, and deleted when the result is closed
    */
-  SourceFile open(Path given, Path directory, ProgressListener progress) throws IOException {
+  SourceFile open(Path given, PlainCopy copy, ProgressListener progress) throws IOException {
     if (!BackupKeys.isEncrypted(
         MoreFiles.asByteSource(given).slice(0, BackupKeys.MAGIC_BYTES).read())) {
       return new SourceFile(given, given);
     }
     BackupKeys keys =
         keyFile.isEmpty() ? BackupKeys.NONE : new KeyFile(keyFile.get(), List.of()).current();
-    var source = new SourceFile(given, Files.createTempFile(directory, "decrypted-", ".part"));
-    source.file().toFile().deleteOnExit(); // Also after Ctrl-C.
     try (FileChannel in = FileChannel.open(given);
-        ReadableByteChannel plain = keys.reader(in, given.toString(), Optional.empty());
-        FileChannel out = FileChannel.open(source.file(), StandardOpenOption.WRITE)) {
-      ByteBuffer part = ByteBuffer.allocate(PART_BYTES);
-      while (plain.read(part.clear()) >= 0) {
-        for (part.flip(); part.hasRemaining(); ) {
-          var _ = out.write(part);
+        ReadableByteChannel plain = keys.reader(in, given.toString(), Optional.empty())) {
+      var source = new SourceFile(given, copy.create());
+      source.file().toFile().deleteOnExit(); // Also after Ctrl-C.
+      try (FileChannel out = FileChannel.open(source.file(), StandardOpenOption.WRITE)) {
+        ByteBuffer part = ByteBuffer.allocateDirect(PART_BYTES);
+        while (plain.read(part.clear()) >= 0) {
+          for (part.flip(); part.hasRemaining(); ) {
+            var _ = out.write(part);
+          }
+          progress.at("decrypting the file", in.position(), in.size());
         }
-        progress.at("decrypting the file", in.position(), in.size());
+        return source;
+      } catch (IOException e) {
+        source.close();
+        throw e;
       }
-      return source;
-    } catch (IOException e) {
-      source.close();
-      throw e;
     }
   }
 }

@@ -78,8 +78,7 @@ public final class RestoreCommand implements Callable<Integer> {
       requireBlank();
       var progress = new ProgressPrinter(errors, System::nanoTime);
       String held;
-      try (SourceFile source =
-          key.open(file, Path.of(System.getProperty("java.io.tmpdir")), progress)) {
+      try (SourceFile source = key.open(file, this::plainCopy, progress)) {
         held = source.isOfEtcd() ? moveFromEtcd(source, progress) : restoreOwn(source, progress);
       }
       spec.commandLine()
@@ -123,6 +122,19 @@ public final class RestoreCommand implements Callable<Integer> {
     }
   }
 
+  /**
+   * In the data directory, the plain copy can become the snapshot, and a member deletes it if this
+   * command is killed.
+   */
+  private Path plainCopy() throws IOException {
+    try (DataDirectory directory = DataDirectory.open(dataDir, name)) {
+      Path copy = SnapshotRestoration.arriving(directory);
+      directory.disk().delete(copy);
+      directory.disk().create(copy).close();
+      return copy;
+    }
+  }
+
   private String restoreOwn(SourceFile source, ProgressListener progress) throws IOException {
     // The decryption has verified every byte, and the snapshot has its own checksum too.
     long bytes =
@@ -131,8 +143,11 @@ public final class RestoreCommand implements Callable<Integer> {
             : EtcdctlSnapshotFormat.check(file, progress);
     source.warnIfUnconfirmed(spec.commandLine().getErr());
     try (DataDirectory directory = DataDirectory.open(dataDir, name)) {
+      var restoration = new SnapshotRestoration(directory);
       SnapshotMetadata restored =
-          new SnapshotRestoration(directory).restore(source.file(), bytes, progress);
+          source.isDecrypted()
+              ? restoration.restoreArrived(bytes, file)
+              : restoration.restore(file, bytes, progress);
       new FormerPeersFile(directory)
           .write(restored.configuration().voters().stream().map(MemberId::name).toList());
       return "the state at log index " + restored.index();

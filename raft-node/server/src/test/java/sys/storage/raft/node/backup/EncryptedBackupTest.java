@@ -2,6 +2,7 @@ package sys.storage.raft.node.backup;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static sys.storage.harness.patience.Eventually.await;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -10,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.node.Main;
+import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.backup.encryption.TestKey;
 import sys.storage.raft.node.testing.Http;
 import sys.storage.raft.node.testing.TestCluster;
@@ -119,6 +122,35 @@ class EncryptedBackupTest {
       assertThat(
               Files.readString(program.store().resolve(name + suffix), StandardCharsets.ISO_8859_1))
           .doesNotContain("known-name", "known-value", key.recipient(), offline.recipient());
+    }
+  }
+
+  @Test
+  void aRestoreFromAnEncryptedFileStartsAndCanBeRepeatedAfterEachFailure() throws Exception {
+    Path data = program.store().resolve(backUp() + ".snapshot");
+    byte[] bytes = Files.readAllBytes(data);
+    Path cutShort = Files.write(directory.resolve("cut"), Arrays.copyOf(bytes, bytes.length - 1));
+    Path target = directory.resolve("new");
+    String[] into = {"--name=n0", "--data-dir=" + target};
+
+    assertThat(run(1, "restore", flag(TestKey.generate()), into[0], into[1], data.toString()))
+        .contains("no key in");
+    assertThat(target).doesNotExist();
+    assertThat(run(1, "restore", flag(key), into[0], into[1], cutShort.toString()))
+        .contains("is damaged");
+    assertThat(target).isDirectoryNotContaining("glob:**.tmp");
+
+    Files.writeString(target.resolve("arriving-backup.tmp"), "left by kill -9".repeat(10_000));
+    run(0, "restore", flag(key), into[0], into[1], data.toString());
+    assertThat(target).isDirectoryNotContaining("glob:**.tmp");
+    try (TestNode node =
+        TestNode.start("n0", target, TestNode.options(), new TestNode.Addresses())) {
+      await()
+          .atMost(TestCluster.PATIENCE)
+          .untilAsserted(
+              () ->
+                  assertThat(Http.get(node.api().resolve("/kv/known-name")).body())
+                      .contains("known-value"));
     }
   }
 
