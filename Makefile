@@ -126,7 +126,7 @@ undeploy-operator: ## remove the operator; fails while RaftClusters exist
 deploy: ## create a 3-member cluster, and a missing operator
 	@$(DEPLOY) examples/raftcluster-safe.yaml
 
-deploy-unsafe-early: ## create an unsafe cluster: new members vote at once
+deploy-unsafe-early: ## create an unsafe cluster: the voters are kept outside the log
 	@$(DEPLOY) examples/raftcluster-unsafe-early.yaml
 
 deploy-unsafe-nojoint: ## create an unsafe cluster: no joint consensus

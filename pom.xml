@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>sys.storage</groupId>
   <artifactId>raftcluster</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
   <name>RaftCluster</name>
   <description>A Kubernetes operator for Raft, and the replicated key-value node that it runs</description>

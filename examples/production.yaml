@@ -6,7 +6,7 @@ metadata:
   name: production
 spec:
   replicas: 3
-  image: local/raft-node:0.5.0
+  image: local/raft-node:0.6.0
   storageSize: 10Gi
   # Deleting the RaftCluster by mistake must not delete the data.
   retainStorage: true

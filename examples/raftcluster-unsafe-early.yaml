@@ -1,4 +1,4 @@
-# Shows why the learner stage is needed. This mode loses acknowledged writes. Never use it for real data.
+# Shows why the log must hold the membership. This mode loses acknowledged writes. Never use it for real data.
 apiVersion: storage.sys/v1
 kind: RaftCluster
 metadata:

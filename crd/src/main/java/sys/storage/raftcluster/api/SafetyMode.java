@@ -7,7 +7,7 @@ public enum SafetyMode {
   /** Learners first, then joint consensus. */
   @JsonProperty("safe")
   SAFE("safe"),
-  /** New members vote at once, without having the log: shows what the learner stage is for. */
+  /** Each member is told the voters separately: shows why the log must hold the membership. */
   @JsonProperty("unsafe-early-vote")
   UNSAFE_EARLY_VOTE("unsafe-early-vote"),
   /** One step from the old to the new configuration: shows what the joint configuration is for. */

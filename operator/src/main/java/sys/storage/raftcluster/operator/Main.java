@@ -35,7 +35,7 @@ import sys.storage.raftcluster.operator.clients.KubeClients;
 @Command(
     name = "raft-operator",
     mixinStandardHelpOptions = true,
-    version = "raft-operator 0.5.0",
+    version = "raft-operator 0.6.0",
     sortOptions = false,
     description =
         "Manages RaftClusters: creates their members and changes membership through joint"

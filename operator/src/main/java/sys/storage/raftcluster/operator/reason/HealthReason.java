@@ -306,7 +306,7 @@ public enum HealthReason implements Reason {
       ReportedIn.SAFETY_MODE),
   UNSAFE_EARLY_VOTE(
       "UnsafeEarlyVote",
-      "New members vote before they have the log, which can lose acknowledged writes.",
+      "The voter list is kept outside the log, which can lose acknowledged writes.",
       ReportedIn.SAFETY_MODE,
       ReportedIn.EVENTS),
   UNSAFE_NO_JOINT(

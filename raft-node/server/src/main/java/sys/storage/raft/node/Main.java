@@ -64,7 +64,7 @@ import sys.storage.raft.node.telemetry.LogSetup;
 @Command(
     name = "raft-node",
     mixinStandardHelpOptions = true,
-    version = "raft-node 0.5.0",
+    version = "raft-node 0.6.0",
     description = "A member of a replicated key-value store.",
     sortOptions = false,
     footer = {

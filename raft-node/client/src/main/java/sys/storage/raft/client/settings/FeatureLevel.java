@@ -9,7 +9,7 @@ import java.util.Arrays;
  * <p>Logs and snapshots store these numbers, so a released number never changes. To add a level,
  * add a constant with the next number, and name its release in docs/operate/upgrade.md.
  *
- * <p>The releases 0.2.0 to 0.5.0 have the levels 10 to 13, in that order. Earlier builds have no
+ * <p>The releases 0.2.0 to 0.6.0 have the levels 10 to 14, in that order. Earlier builds have no
  * release number: commit 28b8301 has level 1, 9b0511d4 has level 4, and 8df3dd63 has level 8.
  */
 public enum FeatureLevel {

@@ -28,7 +28,7 @@ import sys.storage.harness.lab.terminal.Terminal;
       "Runs a fault schedule on a cluster in an unsafe mode, then on a separate cluster in safe"
           + " mode as a control. The unsafe cluster loses an acknowledged write; the safe"
           + " cluster must not.",
-      "Bug 1: new members vote before they have the log. Bug 2: the cluster grows from three to"
+      "Bug 1: the voter list is kept outside the log. Bug 2: the cluster grows from three to"
           + " five voters without a joint configuration. Bug 3: a voter that lost its disk keeps"
           + " its identity with an empty disk.",
       "Succeeds only if every unsafe run shows a violation and no control run does. If a"

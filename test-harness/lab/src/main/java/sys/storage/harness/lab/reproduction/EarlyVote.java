@@ -7,8 +7,9 @@ import java.util.Set;
 import sys.storage.harness.lab.reproduction.Script.Deed;
 
 /**
- * Bug 1: two new members with empty logs vote immediately, and elect a member that lacks an
- * acknowledged write. This violates leader completeness (Raft paper, section 5.4).
+ * Bug 1: the voter list is kept outside the log. Two new members and a lagging one have the new
+ * list, and elect a member that lacks a write which a majority of the old list acknowledged. This
+ * violates leader completeness (Raft paper, section 5.4).
  */
 final class EarlyVote implements Schedule {
 
@@ -30,7 +31,7 @@ final class EarlyVote implements Schedule {
 
   @Override
   public String title() {
-    return "new members vote before they have the log (3 → 5)";
+    return "the voter list is kept outside the log (3 → 5)";
   }
 
   @Override
