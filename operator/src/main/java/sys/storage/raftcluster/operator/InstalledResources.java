@@ -25,7 +25,7 @@ final class InstalledResources {
     try {
       var resources = client.resources(type);
       var one = new ListOptionsBuilder().withLimit(1L).build();
-      var unused =
+      var _ =
           namespace.isEmpty()
               ? resources.inAnyNamespace().list(one)
               : resources.inNamespace(namespace).list(one);

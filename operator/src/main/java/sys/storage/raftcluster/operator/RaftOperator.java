@@ -326,7 +326,7 @@ public final class RaftOperator implements AutoCloseable {
             new FinalizerTurns(turns, RaftClusterReconciler.NAME, RaftClusterReconciler.FINALIZER))
         .withResourceCloner(
             new Cloner() {
-              /**
+              /*
                * Only the removal of a finalizer modifies a resource, and a copy costs much CPU
                * time.
                */

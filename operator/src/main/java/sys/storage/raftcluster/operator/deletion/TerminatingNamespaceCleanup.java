@@ -70,7 +70,7 @@ public record TerminatingNamespaceCleanup(
   /** Detects a terminating namespace by a dry-run create, which the API server rejects there. */
   private boolean isDying(String namespace) {
     try {
-      var unused =
+      var _ =
           client
               .resource(
                   new EventBuilder()

@@ -59,7 +59,7 @@ final class UnsafeVoterListChange {
     return seen.active()
         .max(
             Comparator.comparingLong((NodeStatus node) -> node.configuration().index())
-                .thenComparing(node -> node.configuration().voters().size()))
+                .thenComparingLong(node -> node.configuration().voters().size()))
         .map(latest -> new Situation(desired, seen, latest, now))
         .filter(Situation::goesByLists)
         .filter(situation -> isUnderWay(situation, NextVoters.of(situation)))

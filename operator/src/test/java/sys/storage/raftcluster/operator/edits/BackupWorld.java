@@ -222,7 +222,7 @@ final class BackupWorld {
     reports.saw(typedCluster(), new MemberReports.Answers(now, members()));
     store.all(BACKUPS).forEach(backup -> reconcileBackup(Meta.name(backup)));
     try {
-      var unused =
+      var _ =
           new ScheduledBackups(
                   client,
                   caches(),

@@ -283,7 +283,7 @@ public class ProcessTest {
     RealNode joining = start(2);
     Member member = ok(joining.admin().status(false)).member();
     long index = status(leader).configuration().index();
-    var unused =
+    var _ =
         leader.admin().addLearner(new AdminRequest.AddLearner(TestCluster.ID, 1, index, member));
 
     assertEnds(

@@ -115,7 +115,7 @@ class ThreadDeathTest {
     var look = HttpRequest.newBuilder(node.api().resolve("/health/ready"));
     var read = HttpRequest.newBuilder(node.api().resolve("/kv/k"));
     for (HttpRequest request : List.of(write.build(), read.build(), look.build())) {
-      var unused = TestNode.HTTP.sendAsync(request, BodyHandlers.discarding());
+      var _ = TestNode.HTTP.sendAsync(request, BodyHandlers.discarding());
     }
   }
 

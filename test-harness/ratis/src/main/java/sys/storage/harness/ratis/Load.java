@@ -102,7 +102,7 @@ public final class Load {
             case LOCAL_READ ->
                 client.async().sendReadOnlyNonLinearizable(CounterCommand.GET.getMessage());
           };
-      var unused = reply.whenComplete((answer, _) -> goOn(askedNanos, answer));
+      var _ = reply.whenComplete((answer, _) -> goOn(askedNanos, answer));
     }
 
     private void goOn(long askedNanos, @Nullable RaftClientReply answer) {

@@ -131,7 +131,7 @@ public final class ModesMain implements Callable<Integer> {
         seed = next.getAndIncrement()) {
       var run = new SeedRun(seed, mode);
       try {
-        var unused = run.run();
+        var _ = run.run();
         tally.add(run.violated());
       } catch (SimulationFailure failure) {
         tally.add(failure);

@@ -191,7 +191,7 @@ final class ArchiveCommand implements Callable<Integer> {
   private void end() {
     asked.countDown();
     try {
-      var unused = ended.await(LAST_WRITE_SECONDS, TimeUnit.SECONDS);
+      var _ = ended.await(LAST_WRITE_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

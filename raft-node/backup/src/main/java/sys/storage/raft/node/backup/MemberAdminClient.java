@@ -194,7 +194,7 @@ final class MemberAdminClient implements BackupSource, AutoCloseable {
     while (true) {
       try {
         Thread.sleep(pollSilence.dividedBy(2));
-        var unused = poll(member, path);
+        var _ = poll(member, path);
       } catch (IOException _) {
         // The download reports the failure, if it lasts.
       } catch (InterruptedException _) {
@@ -217,7 +217,7 @@ final class MemberAdminClient implements BackupSource, AutoCloseable {
 
   /** Posts bytes, and retries if the connection breaks. */
   void post(URI member, String path, byte[] bytes) throws IOException, InterruptedException {
-    var unused = again(member, new Call("POST", path, BYTES, bytes, CALL_SILENCE));
+    var _ = again(member, new Call("POST", path, BYTES, bytes, CALL_SILENCE));
   }
 
   /** Retries after a broken connection. Reading or writing a part twice does no harm. */

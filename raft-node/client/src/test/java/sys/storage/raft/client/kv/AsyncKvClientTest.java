@@ -109,7 +109,7 @@ class AsyncKvClientTest {
           Thread.ofVirtual()
               .start(
                   () -> {
-                    var unused = async.put("c", VALUE);
+                    var _ = async.put("c", VALUE);
                   });
       await("the third waits").until(() -> third.getState() == Thread.State.WAITING);
       assertThat(async.underWay()).isEqualTo(2);

@@ -67,7 +67,7 @@ final class LocalDiskTest {
       try {
         assertThat(file.read(ByteBuffer.allocate(10), 0)).isEqualTo(file.size());
       } finally {
-        var unused = Thread.interrupted();
+        var _ = Thread.interrupted();
       }
       file.write(ByteBuffer.allocate(10), 10);
       assertThat(file.size()).isEqualTo(20);

@@ -168,7 +168,7 @@ public final class FeatureLevelUpgrader implements AutoCloseable {
       log.info(
           "all members now keep {} revisions, as configured on this leader",
           limits.historyRevisions());
-      var unused = member.changeRules(new ReplicatedSettings(state.featureLevel(), limits));
+      var _ = member.changeRules(new ReplicatedSettings(state.featureLevel(), limits));
     }
   }
 

@@ -40,7 +40,7 @@ record MvccKeyRecord(
           in.skipRawBytes((int) valueBytes);
         }
         default -> {
-          var unused = in.skipField(tag);
+          var _ = in.skipField(tag);
         }
       }
     }

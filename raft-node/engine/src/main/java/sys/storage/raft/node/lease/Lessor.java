@@ -225,7 +225,7 @@ public final class Lessor {
    */
   private void whenAbleToRenew(RaftMember member, long term, Runnable expiry) {
     long begin = clock.nanos();
-    var unused =
+    var _ =
         member
             .read(false, Runnable::run)
             .whenComplete(
@@ -251,7 +251,7 @@ public final class Lessor {
             ? leases.revoke(member, id)
             : CompletableFuture.completedFuture(true);
     // After a failure, the next check finds the lease still expired and tries again.
-    var unused = outcome.thenRun(() -> ending.remove(id));
+    var _ = outcome.thenRun(() -> ending.remove(id));
     var _ = revocation.whenComplete((_, failure) -> outcome.complete(failure == null));
     return outcome;
   }

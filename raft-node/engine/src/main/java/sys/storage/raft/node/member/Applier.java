@@ -51,7 +51,7 @@ final class Applier implements Work {
   private List<Task> taken = List.of();
 
   private final PriorityQueue<Reader> readers =
-      new PriorityQueue<>(Comparator.comparingLong(Reader::index).thenComparing(Reader::order));
+      new PriorityQueue<>(Comparator.comparingLong(Reader::index).thenComparingLong(Reader::order));
 
   /** False while a helping thread, which may be an event loop, executes the taken tasks. */
   private boolean mayWait;

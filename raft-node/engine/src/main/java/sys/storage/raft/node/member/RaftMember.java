@@ -335,7 +335,7 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
 
   @Override
   public void tellCommitted() {
-    var unused = readRounds.join(Runnable::run);
+    var _ = readRounds.join(Runnable::run);
   }
 
   private CompletableFuture<Reply> readIndex(boolean lease, Runnable confirmed) {

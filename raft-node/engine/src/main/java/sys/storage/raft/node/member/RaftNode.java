@@ -195,7 +195,7 @@ public final class RaftNode implements NodeView, AutoCloseable {
   private static void takeOver(Path file, SnapshotRestoration restoration) throws IOException {
     if (EtcdctlSnapshotFormat.isOne(file) || !EtcdFile.isOne(file)) {
       long bytes = EtcdctlSnapshotFormat.check(file, ProgressListener.UNSEEN);
-      var unused = restoration.restore(file, bytes, ProgressListener.UNSEEN);
+      var _ = restoration.restore(file, bytes, ProgressListener.UNSEEN);
       return;
     }
     try (EtcdFile etcd = EtcdFile.open(file, ProgressListener.UNSEEN)) {

@@ -69,7 +69,7 @@ public final class ReadIndexBatcher<T> {
             beginNext();
           }
         };
-    var unused =
+    var _ =
         round
             .begin(letNextBegin)
             .whenComplete(

@@ -241,7 +241,7 @@ public final class MemoryPool {
         (wantedBytes <= SMALL_BYTES ? smallWaiters : largeWaiters).add(waiter);
         waiting = List.of(waiter);
         // Completing the copy cancels its timer, which would otherwise keep the request in memory.
-        var unused =
+        var _ =
             waiter
                 .granted()
                 .copy()

@@ -107,7 +107,7 @@ public final class Payload implements AutoCloseable {
   /** Copies the bytes to the heap. */
   public byte[] toByteArray() throws IOException {
     var bytes = new byte[Math.toIntExact(size())];
-    var unused = read(0, ByteBuffer.wrap(bytes));
+    var _ = read(0, ByteBuffer.wrap(bytes));
     return bytes;
   }
 

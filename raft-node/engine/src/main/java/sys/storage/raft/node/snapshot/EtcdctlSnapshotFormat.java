@@ -143,7 +143,7 @@ public final class EtcdctlSnapshotFormat {
     }
     try (FileChannel channel = FileChannel.open(file)) {
       ByteBuffer length = ByteBuffer.allocate(Long.BYTES);
-      var unused = channel.read(length, covered - Long.BYTES);
+      var _ = channel.read(length, covered - Long.BYTES);
       return length.getLong(0);
     }
   }

@@ -40,7 +40,7 @@ final class LeaderActivity {
         && routes.find(member, Route.Need.RENEWAL) instanceof Route.Linked route
         && clock.nanos() - nextRequestNanos >= 0) {
       nextRequestNanos = clock.nanos() + REPORT_NANOS;
-      var unused =
+      var _ =
           route
               .link()
               .ask(ForwardedRequest.Kind.ACTIVITY, NOTHING, Runnable::run)

@@ -187,7 +187,7 @@ public final class Store implements AutoCloseable {
   public void announce(String requestId) {
     if (route(Route.Need.RENEWAL) instanceof Route.Linked route) {
       byte[] id = requestId.getBytes(StandardCharsets.US_ASCII);
-      var unused = route.link().ask(ForwardedRequest.Kind.REQUEST_ID, id, Runnable::run);
+      var _ = route.link().ask(ForwardedRequest.Kind.REQUEST_ID, id, Runnable::run);
     }
   }
 
@@ -308,7 +308,7 @@ public final class Store implements AutoCloseable {
     Reservation backlog = account.newReservation(Share.REQUESTS);
     long most = account.pool(Share.REQUESTS).limitBytes() / FORWARDED_WEIGHT;
     if (backlog.tryCharge(Math.min(FORWARDED_WEIGHT * bytes, most), FORWARDED_FILL)) {
-      var unused =
+      var _ =
           index
               .thenCompose(it -> executedHere(it, WhenBehind.FAIL))
               .whenComplete((_, _) -> backlog.close());

@@ -238,7 +238,7 @@ public final class WatchMultiplexer implements AutoCloseable {
       Optional<String> refusal = watcher.refusalBy(client);
       if (refusal.isPresent()) {
         client.requireLogin();
-        var unused = remove(watcher.id());
+        var _ = remove(watcher.id());
         client.send(
             response(watcher.id()).setCanceled(true).setCancelReason(refusal.get()).build());
       }

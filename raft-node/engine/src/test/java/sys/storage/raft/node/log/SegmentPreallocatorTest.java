@@ -35,7 +35,7 @@ class SegmentPreallocatorTest {
   /** A snapshot that does not fit fills the volume, and is deleted a moment later. */
   @Test
   void aVolumeThatWasFullOnlyForAMomentDoesNotStopTheLog() throws IOException {
-    var unused = failing(1, "No space left on device").take(1, SEGMENT_BYTES);
+    var _ = failing(1, "No space left on device").take(1, SEGMENT_BYTES);
 
     assertThat(disk.content(DIRECTORY.resolve(Segment.name(1)))).hasSize(SEGMENT_BYTES);
   }

@@ -45,7 +45,7 @@ class ApplierTest {
     try (var state = new KeyValueState(HistoryLimits.DEFAULTS);
         DataDirectory directory = DataDirectory.open(root, "n0");
         NodeStorage storage = format(directory)) {
-      var unused = state.apply(log.subList(0, APPLIED));
+      var _ = state.apply(log.subList(0, APPLIED));
       var neverBegun =
           new Lane() {
             @Override

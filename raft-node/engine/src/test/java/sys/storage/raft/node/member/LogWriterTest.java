@@ -42,7 +42,7 @@ class LogWriterTest {
       }
       assertThat(roundsUntilIdle(writer)).isOne();
       var voters = Configuration.of(List.of(directory.member()));
-      var unused =
+      var _ =
           storage.save(
               new SnapshotMetadata(LAST_INDEX, 1, 0, 1, 1, voters, 0), out -> out.write(1));
 

@@ -23,7 +23,7 @@ class PendingRequestsTest {
     PendingRequests.Numbered<Event.Propose, ProposalResult> command =
         pending.command(Entry.Kind.COMMAND, new byte[0], false);
     pending.answer(new Reply.Proposed(command.id(), index, 1));
-    var unused =
+    var _ =
         command
             .answer()
             .thenAccept(
@@ -66,7 +66,7 @@ class PendingRequestsTest {
     PendingRequests.Numbered<Event.Propose, ProposalResult> command =
         pending.command(Entry.Kind.COMMAND, new byte[0], false);
     pending.answer(new Reply.Proposed(command.id(), index, 1));
-    var unused =
+    var _ =
         command.answer().thenAccept(_ -> told.add("%d %s".formatted(index, pending.answersOne())));
   }
 

@@ -77,7 +77,7 @@ class ReadIndexBatcherTest {
 
   @Test
   void aRoundStartsEvenIfItsStarterHasShutDown() {
-    var unused =
+    var _ =
         rounds.join(
             _ -> {
               throw new RejectedExecutionException();

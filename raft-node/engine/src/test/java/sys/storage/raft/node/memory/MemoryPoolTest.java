@@ -46,15 +46,15 @@ class MemoryPoolTest {
 
   @Test
   void aSmallRequestDoesNotWaitBehindLargeOnes() {
-    var unused = holding(LARGEST);
-    unused = holding(LIMIT / 4);
+    var _ = holding(LARGEST);
+    var _ = holding(LIMIT / 4);
     assertThat(pool.newReservation().whenTaken(MemoryPool.SMALL_BYTES + 1)).isNotDone();
     assertThat(pool.newReservation().whenTaken(MemoryPool.SMALL_BYTES)).isCompleted();
   }
 
   @Test
   void aLargeRequestDoesNotOvertakeALargerOne() {
-    var unused = holding(LARGEST);
+    var _ = holding(LARGEST);
     Reservation larger = pool.newReservation();
     CompletableFuture<Void> earlier = larger.whenTaken(LARGEST);
     CompletableFuture<Void> later = pool.newReservation().whenTaken(LIMIT / 10);

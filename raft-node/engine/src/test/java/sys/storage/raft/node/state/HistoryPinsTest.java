@@ -47,7 +47,7 @@ class HistoryPinsTest {
   private void apply(List<Operation> operations) {
     long index = state.appliedIndex() + 1;
     byte[] command = CommandCodec.encode(new Command(Optional.empty(), List.of(), operations));
-    var unused = state.apply(List.of(Entry.create(index, 1, index, Entry.Kind.COMMAND, command)));
+    var _ = state.apply(List.of(Entry.create(index, 1, index, Entry.Kind.COMMAND, command)));
   }
 
   private void overwrite(int times, String value) {

@@ -24,7 +24,7 @@ class RecoveredEpochTest {
       driver.apply(new StandbyCommand.StandbySeen(new UUID(0, 1)));
       EpochHistory ofStandby = driver.state.lineage().epochs();
       for (int i = 0; i < 5; i++) {
-        var unused = driver.apply(put("k", "v" + i));
+        var _ = driver.apply(put("k", "v" + i));
       }
 
       driver.goOnBy(ReplicatedSettings.ofNewCluster(HistoryLimits.DEFAULTS, 1L << 61).after(2));

@@ -72,7 +72,7 @@ public final class StateDriver implements AutoCloseable {
 
   public void goOnBy(ReplicatedSettings rules) {
     long index = state.appliedIndex() + 1;
-    var unused =
+    var _ =
         state.apply(
             List.of(Entry.create(index, 1, index, Entry.Kind.FEATURE_LEVEL, rules.encode())));
   }
@@ -80,7 +80,7 @@ public final class StateDriver implements AutoCloseable {
   public void apply(StandbyCommand command) {
     long index = state.appliedIndex() + 1;
     var entry = Entry.create(index, 1, index, Entry.Kind.COMMAND, StandbyCodec.encode(command));
-    var unused = state.apply(List.of(entry));
+    var _ = state.apply(List.of(entry));
   }
 
   /** Makes the member's regular checks, as they would be after a time without entries. */

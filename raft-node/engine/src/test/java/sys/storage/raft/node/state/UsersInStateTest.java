@@ -45,7 +45,7 @@ class UsersInStateTest {
     var entry =
         Entry.create(
             state.appliedIndex() + 1, 1, 1, Entry.Kind.FEATURE_LEVEL, new byte[] {(byte) level});
-    var unused = state.apply(List.of(entry));
+    var _ = state.apply(List.of(entry));
   }
 
   /** What a command answers: the reason of a refusal, or nothing. */
@@ -57,7 +57,7 @@ class UsersInStateTest {
     var entry = Entry.create(state.appliedIndex() + 1, 1, 1, Entry.Kind.COMMAND, payload);
     byte[] reply = state.apply(List.of(entry)).getFirst().reply();
     try {
-      var unused =
+      var _ =
           EtcdCommand.response(reply, PutResponse.parser(), ResponseHeader.getDefaultInstance());
       return "";
     } catch (EtcdFailure refused) {

@@ -67,7 +67,7 @@ class ForceNewClusterProcedureTest {
       try (NodeStorage storage =
           NodeStorage.format(directory, OLD, entries, STATE, OPTIONS, Runnable::run)) {
         if (withSnapshot) {
-          SnapshotMetadata unused =
+          var _ =
               storage.save(
                   new SnapshotMetadata(SNAPSHOT, 4, SNAPSHOT, 1, 3, two, 0),
                   body -> body.writeUTF("state"));
@@ -79,7 +79,7 @@ class ForceNewClusterProcedureTest {
   }
 
   private static void compact(NodeStorage storage) throws IOException {
-    WriteResult unused =
+    var _ =
         storage.write(
             List.of(
                 new PersistBatch(
@@ -176,7 +176,7 @@ class ForceNewClusterProcedureTest {
               new HardState(4, Optional.empty(), 0),
               OPTIONS,
               Runnable::run)) {
-        SnapshotMetadata unused =
+        var _ =
             storage.save(
                 new SnapshotMetadata(SNAPSHOT, 4, SNAPSHOT, 1, 3, two, 0),
                 body -> body.writeUTF("state"));

@@ -139,7 +139,7 @@ class WatchMultiplexerTest {
 
   private void execute(Entry.Kind kind, byte[] payload) {
     long index = state.appliedIndex() + 1;
-    var unused = state.apply(List.of(Entry.create(index, 1, index, kind, payload)));
+    var _ = state.apply(List.of(Entry.create(index, 1, index, kind, payload)));
   }
 
   private void put(int times) {

@@ -50,7 +50,7 @@ final class BackgroundComparison {
 
   ComparisonStatus await(Duration wait) throws InterruptedException {
     askedNanos = System.nanoTime();
-    var unused = thread.join(wait);
+    var _ = thread.join(wait);
     return status;
   }
 

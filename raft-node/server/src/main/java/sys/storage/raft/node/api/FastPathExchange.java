@@ -146,7 +146,7 @@ final class FastPathExchange {
    * had no effect, so the request falls back to the regular path.
    */
   private <T> void then(CompletableFuture<T> outcome, Executor answers, Consumer<T> next) {
-    var unused =
+    var _ =
         outcome.whenCompleteAsync(
             (found, failure) ->
                 guarded(failure == null ? () -> next.accept(found) : () -> fallBack(failure)),

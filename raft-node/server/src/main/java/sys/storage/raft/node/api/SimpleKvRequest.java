@@ -169,7 +169,7 @@ record SimpleKvRequest(
         if (parser.nextToken() == JsonToken.END_OBJECT
             && parser.nextToken() == null
             && Utf8.isWellFormed(body)) {
-          var unused = Utf8.encodedLength(value); // Throws for an unpaired surrogate.
+          var _ = Utf8.encodedLength(value); // Throws for an unpaired surrogate.
           return Optional.of(value.getBytes(StandardCharsets.UTF_8));
         }
       }

@@ -100,7 +100,7 @@ final class WatchRoute {
     Optional<Key> prefix = RequestParser.keyParameter(ctx, "prefix");
     RequestAuth.of(ctx).requireRead(ctx, prefix);
     // This call throws if the member was removed, because a removed member sees no more changes.
-    var unused = router.member();
+    var _ = router.member();
     ReadableState state = router.state();
     OptionalLong wanted = from(ctx);
     try (Pin pin = state.pinChanges(wanted)) {
@@ -254,7 +254,7 @@ final class WatchRoute {
       if (endIfForbidden()) {
         return false;
       }
-      switch (read) {
+      return switch (read) {
         case ChangesResult.Events(List<ChangeEvent> events, ChangePosition following) -> {
           for (ChangeEvent event : events) {
             writeLast(event.revision());
@@ -265,15 +265,15 @@ final class WatchRoute {
             writeLast(following.revision());
             send();
           }
-          return true;
+          yield true;
         }
         case ChangesResult.Compacted(long oldest) -> {
           ServerSentEvents.write(
               out, "compacted", Optional.empty(), Map.of("oldestRevision", oldest));
           out.flush();
-          return false;
+          yield false;
         }
-      }
+      };
     }
 
     private void writeLast(long followingRevision) throws IOException {

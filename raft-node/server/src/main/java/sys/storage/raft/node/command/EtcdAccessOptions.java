@@ -128,7 +128,7 @@ final class EtcdAccessOptions {
               authority.map(this::certificates),
               certificate.map(this::certificates),
               key.map(this::read));
-      var unused = StandbyClientTls.context(access);
+      var _ = StandbyClientTls.context(access);
       return access.toEtcd();
     } catch (IllegalArgumentException | IOException e) {
       throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);

@@ -117,7 +117,7 @@ public final class RestoreCommand implements Callable<Integer> {
   private void requireBlank() throws IOException {
     if (Files.exists(dataDir)) {
       try (DataDirectory directory = DataDirectory.open(dataDir, name)) {
-        var unused = new SnapshotRestoration(directory);
+        var _ = new SnapshotRestoration(directory);
       }
     }
   }

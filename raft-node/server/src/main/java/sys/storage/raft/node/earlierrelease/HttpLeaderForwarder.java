@@ -104,7 +104,7 @@ public final class HttpLeaderForwarder implements RequestRelay {
     String index = answer.headers().get(KvHeaders.INDEX);
     if (index != null) {
       // The next read or watch on this member must see the write.
-      var unused = store.executedHere(Long.parseLong(index), Store.WhenBehind.ANSWER).join();
+      var _ = store.executedHere(Long.parseLong(index), Store.WhenBehind.ANSWER).join();
     }
   }
 

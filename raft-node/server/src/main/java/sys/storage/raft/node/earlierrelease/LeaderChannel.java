@@ -172,7 +172,7 @@ final class LeaderChannel implements AutoCloseable {
   private void onTimeout(CompletableFuture<?> answer, Runnable action) {
     CompletableFuture<Boolean> ended = answer.handle((_, _) -> true);
     timeout.accept(ended);
-    var unused =
+    var _ =
         ended.exceptionally(
             _ -> {
               action.run();

@@ -25,7 +25,7 @@ final class BlockingCallRunner {
   /** Like {@link #start}, for work that may wait for a long time. */
   static void startLong(ServerCallStreamObserver<?> out, Work work) {
     CallMemory.current().stayOpen();
-    var unused = CallMemory.current().chargeThread();
+    var _ = CallMemory.current().chargeThread();
     start(out, work);
   }
 

@@ -40,7 +40,7 @@ record EncodedResponse(ResponseHeader header, Payload body) {
   private static EncodedResponse split(byte[] bytes, int from, CallMemory memory) {
     try {
       var in = CodedInputStream.newInstance(bytes, from, bytes.length - from);
-      var unused = in.readTag();
+      var _ = in.readTag();
       ResponseHeader header = ResponseHeader.parseFrom(in.readByteArray());
       Payload body = memory.account().hold(bytes, from + in.getTotalBytesRead());
       return new EncodedResponse(header, memory.own(body));
@@ -102,7 +102,7 @@ record EncodedResponse(ResponseHeader header, Payload body) {
   /** Answers the current call once its response is known. */
   static void respond(CompletableFuture<EncodedResponse> answer, StreamObserver<?> out) {
     ApiCall call = ApiCall.current();
-    var unused =
+    var _ =
         answer
             .thenAccept(
                 response -> {

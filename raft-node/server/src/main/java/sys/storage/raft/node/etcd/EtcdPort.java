@@ -134,7 +134,7 @@ public final class EtcdPort implements Drainable, AutoCloseable {
             account,
             quota,
             channels);
-    var unused =
+    var _ =
         threads.scheduleWithFixedDelay(
             () -> {
               server.cutOffStalledClients();
@@ -144,7 +144,7 @@ public final class EtcdPort implements Drainable, AutoCloseable {
             1,
             1,
             TimeUnit.SECONDS);
-    unused =
+    var _ =
         threads.scheduleWithFixedDelay(
             watches::tick, 0, watches.tickMillis(), TimeUnit.MILLISECONDS);
     Runnable endStreams =
@@ -170,7 +170,7 @@ public final class EtcdPort implements Drainable, AutoCloseable {
 
   private static void end(EventLoopGroup threads, EtcdRequestRouter router) {
     router.close();
-    var unused = threads.shutdownGracefully(0, ANSWER_MILLIS, TimeUnit.MILLISECONDS);
+    var _ = threads.shutdownGracefully(0, ANSWER_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** Returns the port number. The port listens only while the node is a member of a cluster. */

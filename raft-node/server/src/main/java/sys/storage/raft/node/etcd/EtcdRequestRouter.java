@@ -121,7 +121,7 @@ final class EtcdRequestRouter implements AutoCloseable {
   }
 
   static <A> void respond(CompletableFuture<A> answer, StreamObserver<A> out) {
-    var unused =
+    var _ =
         answer.whenComplete(
             (found, failure) -> {
               if (failure != null) {

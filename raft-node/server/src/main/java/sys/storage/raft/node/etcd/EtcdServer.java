@@ -165,7 +165,7 @@ final class EtcdServer extends Server implements Drainable {
     Optional<ClientQuota.Slot> slot =
         remote == null || shutDown ? Optional.empty() : quota.accept(remote.getAddress());
     if (slot.isEmpty()) {
-      var unused = connection.close();
+      var _ = connection.close();
       return;
     }
     connection.config().setAllocator(BUFFERS);
@@ -202,7 +202,7 @@ final class EtcdServer extends Server implements Drainable {
         loop,
         () -> {
           listener.ifPresent(EtcdServer::stopListening);
-          var unused =
+          var _ =
               loop.scheduleWithFixedDelay(
                   drain::sweep, 0, ConnectionDrain.SWEEP_MILLIS, TimeUnit.MILLISECONDS);
         });
@@ -218,7 +218,7 @@ final class EtcdServer extends Server implements Drainable {
     if (listener.isOpen() && listener.config().isAutoRead()) {
       ((AbstractNioChannel) listener).unsafe().read();
     }
-    var unused = listener.close();
+    var _ = listener.close();
   }
 
   /** Fails all unanswered calls. Their requests may or may not have been executed. */
@@ -244,7 +244,7 @@ final class EtcdServer extends Server implements Drainable {
           () -> {
             var _ = connection.close();
           };
-      var unused = connection.eventLoop().schedule(close, GO_AWAY_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = connection.eventLoop().schedule(close, GO_AWAY_MILLIS, TimeUnit.MILLISECONDS);
     } else if (connection.pipeline().get(ProtocolSwitch.class) != null) {
       SlowClients.disconnect(connection);
     }
@@ -275,6 +275,6 @@ final class EtcdServer extends Server implements Drainable {
 
   @Override
   public void awaitTermination() throws InterruptedException {
-    var unused = connections.newCloseFuture().await();
+    var _ = connections.newCloseFuture().await();
   }
 }

@@ -26,7 +26,7 @@ final class FlowControlledSender<A> {
       if (out.isCancelled()) {
         throw EtcdErrors.timedOut();
       }
-      var unused = ready.tryAcquire(1, TimeUnit.SECONDS);
+      var _ = ready.tryAcquire(1, TimeUnit.SECONDS);
     }
   }
 

@@ -59,6 +59,6 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
 
   @Override
   public void onCompleted() {
-    var unused = last.thenAccept(_ -> out.onCompleted());
+    var _ = last.thenAccept(_ -> out.onCompleted());
   }
 }

@@ -49,7 +49,7 @@ final class LinearizableQueryExecutor {
   /** Reads keys. The leader refuses to send a large response to a lagging member. */
   <Q> CompletableFuture<EncodedResponse> readKeys(
       MethodDescriptor<Q, EncodedResponse> method, Q request, KvQuery<Q> read) {
-    var unused = self.present();
+    var _ = self.present();
     return router.run(
         Route.Need.READ,
         method,
@@ -73,7 +73,7 @@ final class LinearizableQueryExecutor {
   /** Like {@link #ask}. The function runs on the event loop, so it must not block. */
   <Q, A> CompletableFuture<A> askAsync(
       MethodDescriptor<Q, A> method, Q request, Function<MemberView, CompletableFuture<A>> answer) {
-    var unused = self.present();
+    var _ = self.present();
     return router.run(
         Route.Need.READ,
         method,

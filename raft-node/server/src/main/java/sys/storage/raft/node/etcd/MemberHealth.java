@@ -74,7 +74,7 @@ final class MemberHealth implements HealthIndicators {
           .addTo(Context.current())
           .run(
               () -> {
-                var unused = keys.range(ONE_KEY).orTimeout(READ_SECONDS, TimeUnit.SECONDS).join();
+                var _ = keys.range(ONE_KEY).orTimeout(READ_SECONDS, TimeUnit.SECONDS).join();
               });
       return Optional.empty();
     } catch (CompletionException e) {

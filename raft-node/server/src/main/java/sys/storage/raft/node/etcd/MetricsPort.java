@@ -103,12 +103,12 @@ public final class MetricsPort implements AutoCloseable {
                   Throwables.getRootCause(e).getMessage()),
           e);
     }
-    var unused = loop.scheduleWithFixedDelay(server::cutOffStalledClients, 1, 1, TimeUnit.SECONDS);
+    var _ = loop.scheduleWithFixedDelay(server::cutOffStalledClients, 1, 1, TimeUnit.SECONDS);
   }
 
   @Override
   public void close() {
     server.shutdownNow();
-    var unused = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }
 }

@@ -94,7 +94,7 @@ final class OptionalTlsNegotiator {
 
   private static void keep(Set<Channel> connections, Channel connection) {
     connections.add(connection);
-    var unused = connection.closeFuture().addListener(_ -> connections.remove(connection));
+    var _ = connection.closeFuture().addListener(_ -> connections.remove(connection));
   }
 
   private SslHandler secure(Channel connection) {
@@ -109,7 +109,7 @@ final class OptionalTlsNegotiator {
     engine.setSSLParameters(parameters);
     var handler = new SslHandler(engine);
     var ends = new AddressPair(connection.remoteAddress(), connection.localAddress());
-    var unused =
+    var _ =
         handler
             .handshakeFuture()
             .addListener(
@@ -126,7 +126,7 @@ final class OptionalTlsNegotiator {
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-      var unused =
+      var _ =
           context
               .executor()
               .schedule(

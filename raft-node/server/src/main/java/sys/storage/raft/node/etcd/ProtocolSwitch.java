@@ -58,6 +58,6 @@ final class ProtocolSwitch extends ByteToMessageDecoder {
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     UncaughtErrors.report(cause);
-    var unused = context.close();
+    var _ = context.close();
   }
 }

@@ -119,7 +119,7 @@ final class QueueKeys {
     var removal =
         RequestOp.newBuilder()
             .setRequestTxn(ifCreated(entry.key(), entry.created(), delete(entry.key())));
-    var unused = txn(TxnRequest.newBuilder().addCompare(noneOlder).addFailure(removal));
+    var _ = txn(TxnRequest.newBuilder().addCompare(noneOlder).addFailure(removal));
   }
 
   /** Reads the oldest entry of a queue linearizably. */

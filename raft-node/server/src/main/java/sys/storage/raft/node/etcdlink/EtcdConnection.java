@@ -112,7 +112,7 @@ final class EtcdConnection implements AutoCloseable {
   }
 
   void readWithoutToken() throws CallFailure, InterruptedException {
-    var unused = answer(start(KVGrpc.getRangeMethod(), ONE_KEY, headers()));
+    var _ = answer(start(KVGrpc.getRangeMethod(), ONE_KEY, headers()));
   }
 
   <Q, A extends Message> A call(MethodDescriptor<Q, A> method, Q request)

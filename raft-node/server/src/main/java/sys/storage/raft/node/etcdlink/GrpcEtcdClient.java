@@ -414,12 +414,12 @@ public final class GrpcEtcdClient implements EtcdClient, AutoCloseable {
 
   @Override
   public void raiseAlarm(long memberId) throws IOException, InterruptedException {
-    var unused = alarm(AlarmAction.ACTIVATE, AlarmType.CORRUPT, memberId);
+    var _ = alarm(AlarmAction.ACTIVATE, AlarmType.CORRUPT, memberId);
   }
 
   @Override
   public void disarm(long memberId) throws IOException, InterruptedException {
-    var unused = alarm(AlarmAction.DEACTIVATE, AlarmType.CORRUPT, memberId);
+    var _ = alarm(AlarmAction.DEACTIVATE, AlarmType.CORRUPT, memberId);
   }
 
   private List<AlarmMember> alarm(AlarmAction action, AlarmType type, long memberId)

@@ -162,7 +162,7 @@ final class RevisionWatch implements EtcdClient.Watch {
     long quietNanos = Math.min(responses.silentNanos(), System.nanoTime() - checkedNanos);
     if (revisions.isEmpty() && quietNanos > connection.silence().toNanos() / CHECKS_PER_SILENCE) {
       // A dead connection and a member that applies nothing look like an idle etcd.
-      var unused = connection.loggedIn(EtcdConnection::catchUp);
+      var _ = connection.loggedIn(EtcdConnection::catchUp);
       checkedNanos = System.nanoTime();
     }
   }

@@ -116,7 +116,7 @@ public final class Gateway implements AutoCloseable {
     ChannelHandlerContext context = connection.pipeline().context(requests);
     Runnable close = () -> CallRegistry.onLoop(context.executor(), () -> requests.close(context));
     connections.add(close);
-    var unused = connection.closeFuture().addListener(_ -> connections.remove(close));
+    var _ = connection.closeFuture().addListener(_ -> connections.remove(close));
   }
 
   /** Adds the handlers for one HTTP/2 stream at the end of its pipeline. */

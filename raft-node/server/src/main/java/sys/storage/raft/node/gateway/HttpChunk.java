@@ -38,8 +38,7 @@ final class HttpChunk implements ByteSource {
   static final class Unwrapper extends ChannelOutboundHandlerAdapter {
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-      var unused =
-          context.write(message instanceof Framed framed ? framed.content() : message, promise);
+      var _ = context.write(message instanceof Framed framed ? framed.content() : message, promise);
     }
   }
 

@@ -120,7 +120,7 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
   private void look(ChannelHandlerContext context) {
     long idle = System.nanoTime() - idleSinceNanos;
     if (isIdle() ? idle > IDLE_NANOS : coming.filter(Coming::isTooSlow).isPresent()) {
-      var unused = context.close();
+      var _ = context.close();
     }
   }
 
@@ -128,7 +128,7 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
   void close(ChannelHandlerContext context) {
     closes = true;
     if (unanswered.isEmpty()) {
-      var unused = context.close();
+      var _ = context.close();
     }
   }
 
@@ -179,7 +179,7 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
   private static void refuse(ChannelHandlerContext context, Throwable cause) {
     if (!(cause instanceof TooLongHttpHeaderException
         || cause instanceof TooLongHttpLineException)) {
-      var unused = context.close();
+      var _ = context.close();
       return;
     }
     String text =
@@ -191,7 +191,7 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
             Unpooled.copiedBuffer(text, StandardCharsets.UTF_8));
     HttpUtil.setContentLength(response, text.length());
     HttpUtil.setKeepAlive(response, false);
-    var unused = context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
+    var _ = context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
   }
 
   private void add(Coming request, ByteBuf part) {
@@ -259,7 +259,7 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
     idleSinceNanos = System.nanoTime();
 
     if (closes) {
-      var unused = context.close();
+      var _ = context.close();
       return;
     }
     while (takesInput() && !later.isEmpty()) {
@@ -282,6 +282,6 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
   /** Closes the connection. The client has disconnected, or does not speak HTTP. */
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    var unused = context.close();
+    var _ = context.close();
   }
 }

@@ -113,7 +113,7 @@ final class WebSocketCall extends ApiCall {
                 "a WebSocket message is malformed, or exceeds %d bytes"
                     .formatted(MAX_MESSAGE_BYTES)));
       } else {
-        var unused = context.close();
+        var _ = context.close();
       }
     }
   }

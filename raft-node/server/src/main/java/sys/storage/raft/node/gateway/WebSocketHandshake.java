@@ -103,7 +103,7 @@ final class WebSocketHandshake {
             .build();
     var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, exchange.uri());
     request.headers().set(exchange.headers());
-    var unused =
+    var _ =
         new WebSocketServerHandshaker13(exchange.uri(), BEARER, limits)
             .handshake(connection, request);
     pipeline.addLast(new WebSocketFrameAggregator(WebSocketCall.MAX_MESSAGE_BYTES));

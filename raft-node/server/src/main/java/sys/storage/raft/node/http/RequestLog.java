@@ -23,7 +23,7 @@ public final class RequestLog {
   /** Adds the request id to the response if the client sent one or the request will be logged. */
   public static void begun(Context ctx) {
     if (isOn() || ctx.header(RequestId.HEADER) != null) {
-      var unused = RequestId.of(ctx);
+      var _ = RequestId.of(ctx);
     }
   }
 

@@ -103,7 +103,7 @@ public final class RequestParser {
    */
   public static byte[] utf8(String field, String text) {
     try {
-      var unused = Utf8.encodedLength(text);
+      var _ = Utf8.encodedLength(text);
       return text.getBytes(StandardCharsets.UTF_8);
     } catch (IllegalArgumentException e) {
       throw ProblemException.badRequest(

@@ -53,7 +53,7 @@ public final class StartupGate {
   }
 
   public void whenOpen(Runnable action) {
-    var unused = opened.thenRun(action);
+    var _ = opened.thenRun(action);
   }
 
   /**

@@ -117,7 +117,7 @@ public final class NodeHttpClient implements AutoCloseable {
       Response response = listener.get(limit.toNanos(), TimeUnit.NANOSECONDS);
       return new Answer(response.getStatus(), response.getHeaders(), listener.getInputStream());
     } catch (TimeoutException e) {
-      var unused = request.abort(e);
+      var _ = request.abort(e);
       throw new IOException("no answer within %d ms".formatted(limit.toMillis()), e);
     } catch (ExecutionException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();

@@ -126,7 +126,7 @@ final class RequestIntakeHandler extends Handler.Wrapper {
       return;
     }
     if (headers.contains(HttpHeader.EXPECT, HttpHeaderValue.CONTINUE.asString())) {
-      var unused = response.writeInterim(HttpStatus.CONTINUE_100, HttpFields.EMPTY);
+      var _ = response.writeInterim(HttpStatus.CONTINUE_100, HttpFields.EMPTY);
     }
     var body =
         new SpooledRequest(

@@ -1,5 +1,7 @@
 package sys.storage.raft.node.page;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -133,7 +135,7 @@ final class ClusterStateAggregator {
     gone.removeAll(named.keySet());
     gone.remove(self.name());
     for (String name : gone) {
-      threads.remove(name).interrupt();
+      requireNonNull(threads.remove(name)).interrupt();
       seen.remove(name);
       silent.remove(name);
     }

@@ -70,7 +70,7 @@ public final class MemberFeed extends Feed<MemberObservation> implements MemberL
     if (!notices.isEmpty()) {
       running.ifPresent(
           member -> {
-            var unused = turns.offer(new Turn(member.core.status(), notices));
+            var _ = turns.offer(new Turn(member.core.status(), notices));
           });
     }
   }

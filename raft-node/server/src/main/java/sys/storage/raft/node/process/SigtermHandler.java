@@ -35,7 +35,7 @@ public final class SigtermHandler {
       Object proxy =
           MethodHandleProxies.asInterfaceInstance(
               handler, MethodHandles.dropArguments(run, 0, signal));
-      var unused =
+      var _ =
           signal
               .getMethod("handle", signal, handler)
               .invoke(null, signal.getConstructor(String.class).newInstance("TERM"), proxy);

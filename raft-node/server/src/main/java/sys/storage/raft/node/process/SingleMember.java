@@ -48,7 +48,7 @@ public final class SingleMember {
 
   /** Makes a blank member the only voter of a new cluster. Any other member keeps its cluster. */
   public static void createIfBlank(RaftNode node) throws IOException {
-    var unused = node.bootstrap(UUID.randomUUID(), VoterChange.FIRST_EPOCH, node.self());
+    var _ = node.bootstrap(UUID.randomUUID(), VoterChange.FIRST_EPOCH, node.self());
   }
 
   /** Waits until the member is ready, and logs that. A long wait is logged with its reason. */

@@ -29,7 +29,7 @@ public final class ClientConnection {
     this.channel = channel;
     this.slot = slot;
     this.memory = account.newReservation(slot.holder());
-    var unused =
+    var _ =
         channel
             .closeFuture()
             .addListener(
@@ -76,7 +76,7 @@ public final class ClientConnection {
               SlowClients.disconnect(channel);
             }
           };
-      var unused = channel.eventLoop().schedule(close, millis, TimeUnit.MILLISECONDS);
+      var _ = channel.eventLoop().schedule(close, millis, TimeUnit.MILLISECONDS);
     }
   }
 }

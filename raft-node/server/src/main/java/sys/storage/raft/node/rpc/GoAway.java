@@ -44,7 +44,7 @@ public final class GoAway extends ChannelInboundHandlerAdapter {
     if (!begun) {
       begun = true;
       var notice = new DefaultHttp2GoAwayFrame(Http2Error.NO_ERROR);
-      var unused = connection.write(notice.setExtraStreamIds(Integer.MAX_VALUE));
+      var _ = connection.write(notice.setExtraStreamIds(Integer.MAX_VALUE));
       var unused2 = connection.writeAndFlush(new DefaultHttp2PingFrame(PING));
       var unused3 = connection.eventLoop().schedule(this::complete, PING_SECONDS, TimeUnit.SECONDS);
     }
@@ -61,7 +61,7 @@ public final class GoAway extends ChannelInboundHandlerAdapter {
   private void complete() {
     if (!complete && connection.isActive()) {
       complete = true;
-      var unused = connection.writeAndFlush(new DefaultHttp2GoAwayFrame(Http2Error.NO_ERROR));
+      var _ = connection.writeAndFlush(new DefaultHttp2GoAwayFrame(Http2Error.NO_ERROR));
     }
   }
 

@@ -71,7 +71,7 @@ final class GrpcCall extends ApiCall {
   }
 
   private static void reset(ChannelHandlerContext stream, Http2Error reason) {
-    var unused = stream.writeAndFlush(new DefaultHttp2ResetFrame(reason));
+    var _ = stream.writeAndFlush(new DefaultHttp2ResetFrame(reason));
   }
 
   void receive(Http2DataFrame data) {
@@ -139,7 +139,7 @@ final class GrpcCall extends ApiCall {
       throw Status.INTERNAL.withDescription("grpc: a message is incomplete").asRuntimeException();
     }
     if (!clientEnded && closedWindowBytes >= WINDOW_STEP_BYTES) {
-      var unused = stream.writeAndFlush(new DefaultHttp2WindowUpdateFrame(closedWindowBytes));
+      var _ = stream.writeAndFlush(new DefaultHttp2WindowUpdateFrame(closedWindowBytes));
       closedWindowBytes = 0;
       port.slowClients().moved(reader);
     }
@@ -152,8 +152,7 @@ final class GrpcCall extends ApiCall {
     CompletableFuture<Void> granted =
         memory().reserveRequest(RequestWeight.of(requestType.getDescriptorForType(), request));
     if (!granted.isDone()) {
-      var unused =
-          granted.whenComplete((_, _) -> CallRegistry.onLoop(stream.executor(), this::deliver));
+      var _ = granted.whenComplete((_, _) -> CallRegistry.onLoop(stream.executor(), this::deliver));
     }
     return new Admission(request, granted);
   }
@@ -168,7 +167,7 @@ final class GrpcCall extends ApiCall {
     Message request = parse(waited.request());
     if (!getMethodDescriptor().getType().clientSendsOneMessage()) {
       // The services keep only a few bytes of each request in a stream.
-      var unused = memory().releaseRequest();
+      var _ = memory().releaseRequest();
     }
     return request;
   }

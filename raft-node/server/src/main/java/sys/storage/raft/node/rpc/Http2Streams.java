@@ -103,8 +103,7 @@ public final class Http2Streams {
             new Http2MultiplexHandler(new Streams(client)),
             new GoAway(connection, codec),
             new ConnectionErrors());
-    var unused =
-        connection.writeAndFlush(new DefaultHttp2WindowUpdateFrame(CONNECTION_WINDOW_BYTES));
+    var _ = connection.writeAndFlush(new DefaultHttp2WindowUpdateFrame(CONNECTION_WINDOW_BYTES));
   }
 
   /** Drops decoded bytes first. They would make the buffer outgrow the allocator's chunks. */
@@ -181,7 +180,7 @@ public final class Http2Streams {
       // A stream does not inherit the allocator of its connection.
       stream.channel().config().setAllocator(stream.channel().parent().alloc());
       Reservation charge = port.account().newReservation(ClientConnection.of(client).holder());
-      var unused = stream.channel().closeFuture().addListener(_ -> charge.close());
+      var _ = stream.channel().closeFuture().addListener(_ -> charge.close());
       boolean charged = charge.tryCharge(STREAM_BYTES + GrpcHeaders.bytesOf(head.headers()), 1);
       if (GrpcHeaders.isGrpc(head.headers())) {
         startCall(stream, head, charge, charged);
@@ -238,7 +237,7 @@ public final class Http2Streams {
         Status status) {
       Http2Headers trailers =
           GrpcHeaders.trailers(status, new Metadata(), true).status(http.codeAsText());
-      var unused =
+      var _ =
           stream
               .writeAndFlush(new DefaultHttp2HeadersFrame(trailers, true))
               .addListener(_ -> GrpcCall.endStream(stream, head.isEndStream()));
@@ -252,7 +251,7 @@ public final class Http2Streams {
     @Override
     public void exceptionCaught(ChannelHandlerContext stream, Throwable cause) {
       UncaughtErrors.report(cause);
-      var unused = stream.close();
+      var _ = stream.close();
     }
   }
 }

@@ -190,7 +190,7 @@ public final class ResponseSender {
     }
     writing = true;
     long finished = finishedBytes;
-    var unused =
+    var _ =
         context
             .write(asFrame.apply(chunk.writerIndex(into.position() - start)))
             .addListener(write -> written(write.isSuccess(), finished));
@@ -230,7 +230,7 @@ public final class ResponseSender {
 
   private void abort() {
     close();
-    var unused = context.close();
+    var _ = context.close();
   }
 
   /** Discards what has not been sent. Call this on the event loop when the channel closes. */

@@ -61,7 +61,7 @@ public final class SlowClients {
       disconnect(stream.parent());
     } else {
       // etcd's clients resume a watch after this error, and do not repeat a write.
-      var unused = stream.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.INTERNAL_ERROR));
+      var _ = stream.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.INTERNAL_ERROR));
     }
   }
 
@@ -70,7 +70,7 @@ public final class SlowClients {
     Optional.ofNullable(connection.pipeline().firstContext())
         .ifPresent(
             lowest -> {
-              var unused = lowest.close();
+              var _ = lowest.close();
             });
   }
 }

@@ -241,7 +241,7 @@ final class HttpPrimaryClient implements PrimaryClient, AutoCloseable {
   void abort() {
     latest.ifPresent(
         request -> {
-          var unused = request.abort(new IOException("the call was cancelled"));
+          var _ = request.abort(new IOException("the call was cancelled"));
         });
   }
 

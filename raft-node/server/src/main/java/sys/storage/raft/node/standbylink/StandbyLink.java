@@ -126,7 +126,7 @@ public final class StandbyLink implements AutoCloseable {
       throws IOException, InterruptedException {
     try {
       if (next.isPresent()) {
-        var unused = StandbyClientTls.context(next.get());
+        var _ = StandbyClientTls.context(next.get());
       }
     } catch (IOException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
@@ -190,7 +190,7 @@ public final class StandbyLink implements AutoCloseable {
   private void run() {
     try {
       while (true) {
-        var unused = wake.tryAcquire(step().toNanos(), TimeUnit.NANOSECONDS);
+        var _ = wake.tryAcquire(step().toNanos(), TimeUnit.NANOSECONDS);
       }
     } catch (InterruptedException e) {
       log.debug("the member is stopping, which ends its calls to other clusters");
@@ -202,7 +202,7 @@ public final class StandbyLink implements AutoCloseable {
 
   private Duration step() throws InterruptedException {
     Optional<CoreStatus> core = cluster.node().member().map(RaftMember::status);
-    var unused = core.map(admission::observe);
+    var _ = core.map(admission::observe);
     Lineage lineage = cluster.state().lineage();
     try {
       if (lineage.role().copies() && core.filter(it -> it.role() == Role.LEADER).isPresent()) {

@@ -148,7 +148,7 @@ public final class StandbyRoutes {
   }
 
   private void snapshot(Context ctx) throws IOException, InterruptedException {
-    var unused = member(ctx);
+    var _ = member(ctx);
     try (ExportedSnapshot snapshot = take();
         DataOutputStream out = begin(ctx, snapshot.metadata().sizeBytes())) {
       SnapshotStream.writeHead(snapshot, cluster.state().memoryBytes(), out);
@@ -170,7 +170,7 @@ public final class StandbyRoutes {
   }
 
   private void handOver(Context ctx) throws IOException, InterruptedException {
-    var unused = member(ctx);
+    var _ = member(ctx);
     var request = RequestBodyReader.json(ctx, MAX_REQUEST_BYTES, StandbyCommand.HandOver.class);
     boolean fenced;
     try {

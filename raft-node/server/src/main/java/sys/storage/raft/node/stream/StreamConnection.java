@@ -284,7 +284,7 @@ final class StreamConnection {
       var origin = new CommandWithCaller.Origin(user.address(), memory.limits().sessions());
       named = CommandWithCaller.from(origin, state.featureLevel(), named);
     }
-    var unused =
+    var _ =
         router
             .execute(named)
             .thenAccept(
@@ -349,14 +349,14 @@ final class StreamConnection {
       Function<KeyValue, byte[]> payload) {
     if (consistency == Consistency.LOCAL) {
       // Use another thread, because the read may block while it waits for memory.
-      var unused =
+      var _ =
           CompletableFuture.runAsync(() -> found(asked, key, payload), reads::execute)
               .exceptionally(failure -> failed(asked, failure));
       return;
     }
     // Look the key up on another thread. The lookup may block, which would hold up the thread that
     // confirms all reads.
-    var unused =
+    var _ =
         router
             .readable(member, consistency == Consistency.LEASE)
             .thenAcceptAsync(

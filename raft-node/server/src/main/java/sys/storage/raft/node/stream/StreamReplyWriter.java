@@ -181,7 +181,7 @@ final class StreamReplyWriter {
     if (written.isDone()) {
       return sent(batch, !written.isCompletedExceptionally());
     }
-    var unused =
+    var _ =
         written
             .orTimeout(WRITE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
             .whenComplete(

@@ -67,12 +67,12 @@ final class ForwardedRequestHandler {
         if (ask.kind() == ForwardedRequest.Kind.RENEW) {
           renewed.add(queued);
         } else {
-          var unused = queued.thenRun(this::flushAfterAnswers);
+          var _ = queued.thenRun(this::flushAfterAnswers);
         }
       }
       if (!renewed.isEmpty()) {
         // The renewals share a round, so their responses can share a frame.
-        var unused =
+        var _ =
             CompletableFuture.allOf(renewed.toArray(CompletableFuture<?>[]::new))
                 .thenRun(outbox::flush);
       }

@@ -143,7 +143,7 @@ final class Outbox {
     ByteBuffer frame = ByteBuffer.allocate(bytes);
     try {
       for (Payload message : messages) {
-        var unused = message.read(0, frame);
+        var _ = message.read(0, frame);
       }
     } catch (IOException e) {
       written.fail(e);

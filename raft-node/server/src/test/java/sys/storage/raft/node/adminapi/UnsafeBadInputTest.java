@@ -47,7 +47,7 @@ class UnsafeBadInputTest {
     }
   }
 
-  private record Wrong(SafetyMode mode, BadRequest request) {
+  record Wrong(SafetyMode mode, BadRequest request) {
     @Override
     public String toString() {
       return mode.text() + ": " + request;

@@ -173,7 +173,7 @@ class UnsafeModesTest {
                 .map(list -> operators.submit(() -> node.admin().unsafePeers(list)))
                 .toList();
         ok(calls.getFirst().get());
-        var unused = calls.getLast().get();
+        var _ = calls.getLast().get();
         assertThat(directory.resolve("static-peers.json"))
             .content()
             .contains("\"operatorEpoch\":" + epoch + ",");

@@ -29,7 +29,7 @@ class FastPathTest extends SharedCluster {
   private static final String JSON = "application/json";
   private static final String BYTES = "application/octet-stream";
 
-  private record Asked(String method, String path, String type, String body) {}
+  record Asked(String method, String path, String type, String body) {}
 
   @Override
   protected TestCluster create(Path directory) throws IOException {

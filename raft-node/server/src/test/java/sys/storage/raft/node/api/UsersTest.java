@@ -64,7 +64,7 @@ class UsersTest {
     var auth = AuthGrpc.newBlockingStub(etcd.channel()).withWaitForReady();
     for (var user : List.of("root:secret", "alice:pass:word")) {
       String name = user.substring(0, user.indexOf(':'));
-      var unused =
+      var _ =
           auth.userAdd(
               AuthUserAddRequest.newBuilder()
                   .setName(name)
@@ -80,7 +80,7 @@ class UsersTest {
             .setPermType(Permission.Type.READWRITE)
             .setKey(PREFIX)
             .setRangeEnd(BEHIND);
-    var unused =
+    var _ =
         auth.roleGrantPermission(
             AuthRoleGrantPermissionRequest.newBuilder()
                 .setName("alice")
@@ -249,7 +249,7 @@ class UsersTest {
         assertThat(code(() -> keys.deleteRange(beyond))).isEqualTo(Status.Code.PERMISSION_DENIED);
       }
     }
-    var unused =
+    var _ =
         with(token("root", "secret"), AuthGrpc.newBlockingStub(etcd.channel()))
             .userChangePassword(
                 AuthUserChangePasswordRequest.newBuilder()
@@ -266,7 +266,7 @@ class UsersTest {
   }
 
   private void setPassword(String password) {
-    var unused =
+    var _ =
         root()
             .userChangePassword(
                 AuthUserChangePasswordRequest.newBuilder()
@@ -278,7 +278,7 @@ class UsersTest {
   /** Its stream was opened when no user was asked for. */
   @Test
   void aRunningClientIsNotLockedOutByAChangeOfUsers() {
-    var unused = root().authDisable(AuthDisableRequest.getDefaultInstance());
+    var _ = root().authDisable(AuthDisableRequest.getDefaultInstance());
     try (var alice = new KvClient(cluster.clientOptions().withLogin("alice", "pass:word"));
         var unknown = cluster.client()) {
       assertThat(alice.put("a/1", new byte[1])).isInstanceOf(Outcome.Done.class);
@@ -311,7 +311,7 @@ class UsersTest {
     assertThat(code(() -> maintenance.alarm(alarm.build())))
         .isEqualTo(Status.Code.PERMISSION_DENIED);
 
-    var unused = root().userDelete(AuthUserDeleteRequest.newBuilder().setName("alice").build());
+    var _ = root().userDelete(AuthUserDeleteRequest.newBuilder().setName("alice").build());
     assertThat(code(() -> with(token, etcd.keys).put(put))).isEqualTo(Status.Code.UNAUTHENTICATED);
     var login = AuthenticateRequest.newBuilder().setName("root").setPassword("secret").build();
     var auth = with(token, AuthGrpc.newBlockingStub(etcd.channel()));
@@ -323,7 +323,7 @@ class UsersTest {
     for (String name : List.of("n0", "n1", "n2")) {
       cluster.stop(name);
       TestNode node = cluster.start(name);
-      var unused = cluster.leader();
+      var _ = cluster.leader();
       await()
           .atMost(TestCluster.PATIENCE)
           .until(

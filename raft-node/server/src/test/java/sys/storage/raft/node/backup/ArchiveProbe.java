@@ -72,7 +72,7 @@ public final class ArchiveProbe implements AutoCloseable {
   public void archive(LogMark previous, List<Entry> entries, Instant newest) throws IOException {
     var draft = new ArchivedLog.Draft(0, previous);
     draft.add(entries, newest);
-    var unused = draft.write(store, ArchivedLog.folder(FOLDER), Owner.NONE);
+    var _ = draft.write(store, ArchivedLog.folder(FOLDER), Owner.NONE);
   }
 
   public StateHash at(long revision) throws IOException, InterruptedException {

@@ -167,6 +167,6 @@ class EtcdCopyBackupTest {
 
   private void append(Entry.Kind kind, byte[] payload) {
     log.add(Entry.create(log.size() + 1L, 1, log.size(), kind, payload));
-    var unused = state.apply(List.of(log.getLast()));
+    var _ = state.apply(List.of(log.getLast()));
   }
 }

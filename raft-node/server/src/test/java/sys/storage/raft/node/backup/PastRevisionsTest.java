@@ -51,7 +51,7 @@ class PastRevisionsTest {
       for (int index = 1; index <= ENTRIES; index++) {
         Entry entry = log.next(index, state.revision());
         long before = state.revision();
-        var unused = state.apply(List.of(entry));
+        var _ = state.apply(List.of(entry));
         if (state.revision() > before) {
           hashes.put(state.revision(), state.hash());
         }

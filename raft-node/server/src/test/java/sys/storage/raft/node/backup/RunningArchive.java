@@ -57,7 +57,7 @@ public final class RunningArchive implements AutoCloseable {
 
   /** Reads once, and writes only if that fails. Returns the last entry that was read. */
   public long poll() throws IOException, InterruptedException {
-    var unused = archive.work();
+    var _ = archive.work();
     return archive.position();
   }
 

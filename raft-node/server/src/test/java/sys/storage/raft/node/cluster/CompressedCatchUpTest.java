@@ -67,7 +67,7 @@ class CompressedCatchUpTest {
     TestNode leader = cluster.leader();
     var random = new Random(1);
     for (int i = 0; i < VALUES; i++) {
-      var unused =
+      var _ =
           cluster
               .etcd(leader)
               .put("users/" + i, new String(Values.json(random, VALUE_BYTES), UTF_8));

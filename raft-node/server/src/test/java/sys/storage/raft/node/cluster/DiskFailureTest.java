@@ -97,7 +97,7 @@ class DiskFailureTest {
 
     TestNode learner = nodes.startLearner(new MemoryDisk());
     long index = ok(node.admin().status(true)).configuration().index();
-    var unused =
+    var _ =
         node.admin()
             .addLearner(
                 new AdminRequest.AddLearner(TestCluster.ID, 1, index, Member.of(learner.id())));

@@ -30,7 +30,7 @@ class FillingTest {
   private static final long AMPLE = 1L << 30;
 
   /** What the batches of a user hold; number {@code n} is the n-th batch. */
-  private enum Way {
+  enum Way {
     MANY_SMALL_KEYS(900, 10, 60),
     LARGE_VALUES(2, 10, 700_000),
     LONG_KEYS(200, 4_000, 10),

@@ -48,7 +48,7 @@ class HangingDiskTest {
           HttpRequest.newBuilder(first.api().resolve("/kv/b"))
               .header("Content-Type", "application/octet-stream")
               .PUT(BodyPublishers.ofString("1"));
-      var unused = TestNode.HTTP.sendAsync(write.build(), BodyHandlers.discarding());
+      var _ = TestNode.HTTP.sendAsync(write.build(), BodyHandlers.discarding());
 
       await()
           .atMost(PATIENCE)

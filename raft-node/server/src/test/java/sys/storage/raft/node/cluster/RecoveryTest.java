@@ -112,7 +112,7 @@ class RecoveryTest {
     try (var writers = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < count; i++) {
         URI uri = node.api().resolve("/kv/k" + i);
-        var unused =
+        var _ =
             writers.submit(
                 () -> assertThat(Http.put(uri, "v".repeat(100)).statusCode()).isEqualTo(200));
       }

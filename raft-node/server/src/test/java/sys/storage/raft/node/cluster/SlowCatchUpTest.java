@@ -148,6 +148,6 @@ class SlowCatchUpTest {
             .setKey(ByteString.copyFromUtf8(key))
             .setValue(ByteString.copyFrom(value))
             .build();
-    var unused = cluster.etcd(leader).keys.put(request);
+    var _ = cluster.etcd(leader).keys.put(request);
   }
 }

@@ -98,8 +98,7 @@ class StateComparisonTest {
     try (var writers = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < HASHED_INDEX + 20; i++) {
         URI uri = node.api().resolve("/kv/k" + i);
-        var unused =
-            writers.submit(() -> assertThat(Http.put(uri, "v").statusCode()).isEqualTo(200));
+        var _ = writers.submit(() -> assertThat(Http.put(uri, "v").statusCode()).isEqualTo(200));
       }
     }
   }

@@ -64,7 +64,7 @@ class RestoreCommandTest {
     hash.update(pages.duplicate());
     Path file = directory.resolve("ours");
     try (FileChannel channel = FileChannel.open(file, CREATE, WRITE)) {
-      var unused = channel.write(new ByteBuffer[] {pages, ByteBuffer.wrap(hash.digest())});
+      var _ = channel.write(new ByteBuffer[] {pages, ByteBuffer.wrap(hash.digest())});
     }
     assertThat(refusal(file)).contains(file + " is not a valid snapshot: ");
   }

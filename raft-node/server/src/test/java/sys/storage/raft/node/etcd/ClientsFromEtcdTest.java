@@ -65,7 +65,7 @@ class ClientsFromEtcdTest {
   }
 
   private void execute(StandbyCommand command) {
-    var unused = member.execute(StandbyCodec.encode(command)).join();
+    var _ = member.execute(StandbyCodec.encode(command)).join();
   }
 
   private void follow() {

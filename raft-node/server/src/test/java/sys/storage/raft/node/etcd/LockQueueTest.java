@@ -49,7 +49,7 @@ class LockQueueTest extends SharedCluster {
   }
 
   private static void unlock(EtcdClient client, LockResponse held) {
-    var unused =
+    var _ =
         LockGrpc.newBlockingStub(client.channel())
             .unlock(UnlockRequest.newBuilder().setKey(held.getKey()).build());
   }
@@ -125,7 +125,7 @@ class LockQueueTest extends SharedCluster {
         second("election", () -> campaign(other(), "election", NO_LEASE, "second"));
     assertThat(leader("election")).isEqualTo("first");
 
-    var unused =
+    var _ =
         ElectionGrpc.newBlockingStub(one().channel())
             .resign(ResignRequest.newBuilder().setLeader(first).build());
     assertThat(waiting.get().getLease()).isNotEqualTo(first.getLease());
@@ -141,7 +141,7 @@ class LockQueueTest extends SharedCluster {
         second("expired", () -> campaign(other(), "expired", lease, "second"));
 
     for (long revoked : List.of(lease, first.getLease())) {
-      var unused = one().leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(revoked).build());
+      var _ = one().leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(revoked).build());
     }
 
     assertThatThrownBy(waiting::join).hasMessageContaining("session is expired");
@@ -156,7 +156,7 @@ class LockQueueTest extends SharedCluster {
       long lease = client.grant(1_000);
       String key = "outage/" + Long.toHexString(lease);
       lock(client, "outage", client.grant(1_000));
-      var unused =
+      var _ =
           CompletableFuture.runAsync(
               call.wrap(
                   () -> {

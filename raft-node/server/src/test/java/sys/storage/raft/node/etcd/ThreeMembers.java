@@ -1,5 +1,6 @@
 package sys.storage.raft.node.etcd;
 
+import static java.util.Objects.requireNonNull;
 import static sys.storage.harness.patience.Eventually.await;
 
 import java.io.IOException;
@@ -48,7 +49,7 @@ abstract class ThreeMembers implements AutoCloseable {
 
           @Override
           void stop(String name) {
-            running.remove(name).close();
+            requireNonNull(running.remove(name)).close();
           }
         };
     for (String name : NAMES) {
@@ -101,7 +102,7 @@ abstract class ThreeMembers implements AutoCloseable {
     for (String other : NAMES) {
       StatusResponse status = status(other);
       if (status.getLeader() != target && status.getLeader() == status.getHeader().getMemberId()) {
-        var unused =
+        var _ =
             maintenance(other)
                 .moveLeader(MoveLeaderRequest.newBuilder().setTargetID(target).build());
       }
@@ -127,7 +128,7 @@ abstract class ThreeMembers implements AutoCloseable {
   }
 
   private void disconnectAndStop(String name) throws IOException {
-    clients.remove(name).close();
+    requireNonNull(clients.remove(name)).close();
     stop(name);
   }
 

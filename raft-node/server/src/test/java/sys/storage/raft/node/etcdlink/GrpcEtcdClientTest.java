@@ -93,7 +93,7 @@ class GrpcEtcdClientTest {
 
   @Test
   void noAlarmIsRaisedInAnotherCluster() throws Exception {
-    var unused = client.head();
+    var _ = client.head();
     etcd.answerReads(HEADER.toBuilder().setClusterId(8).build());
     assertThatThrownBy(() -> client.raiseAlarm(1)).hasMessageContaining("cluster 8, and not to 7");
   }
@@ -201,7 +201,7 @@ class GrpcEtcdClientTest {
 
   @Test
   void aQuietWatchEndsIfItsMemberNoLongerAnswers() throws Exception {
-    var unused = etcd.acceptWatches();
+    var _ = etcd.acceptWatches();
     try (var hasty = client(Duration.ofMillis(300), etcd.url());
         var watch =
             await().atMost(PATIENCE).ignoreExceptions().until(() -> hasty.watch(1), _ -> true)) {
@@ -235,7 +235,7 @@ class GrpcEtcdClientTest {
 
   @Test
   void anAbortedWatchDoesNotBlameTheNetwork() throws Exception {
-    var unused = etcd.acceptWatches();
+    var _ = etcd.acceptWatches();
     try (var watch = client.watch(1)) {
       client.abort();
       assertThatThrownBy(() -> watch.next(PATIENCE)).hasMessageContaining("has aborted its call");
@@ -244,7 +244,7 @@ class GrpcEtcdClientTest {
 
   @Test
   void aProbeTellsAnAnswerFromARefusalAndFromSilence() throws Exception {
-    var unused = etcd.acceptWatches();
+    var _ = etcd.acceptWatches();
     var probes = client.probe(List.of(etcd.url(), nobody(), "unix://etcd:0"), PATIENCE);
     assertThat(probes)
         .extracting(EtcdClient.Probe::outcome)
@@ -271,7 +271,7 @@ class GrpcEtcdClientTest {
 
   @Test
   void aClosedPortIsNoRefusalWhileEtcdStillServesItsStreams() throws Exception {
-    var unused = etcd.acceptWatches();
+    var _ = etcd.acceptWatches();
     List<String> url = List.of(etcd.url());
     assertThat(outcome(PATIENCE)).isEqualTo(Outcome.ANSWERED);
     etcd.closePort();

@@ -68,7 +68,7 @@ class RealEtcdLinkTest {
       Path root, String url, TestAuthority authority, TestAuthority.Issued issued)
       throws IOException {
     Path tls = root.resolve("tls");
-    var unused = authority.write(tls, issued, "required");
+    var _ = authority.write(tls, issued, "required");
     // Go cannot read the default encoding, which does not name the curve.
     var key = new JcaPKCS8Generator(issued.keys().getPrivate(), null);
     Files.writeString(tls.resolve("tls.key"), TestAuthority.pem(key));
@@ -101,7 +101,7 @@ class RealEtcdLinkTest {
 
   private <Q, A extends Message> void write(MethodDescriptor<Q, A> method, Q request)
       throws IOException, InterruptedException {
-    var unused = writer.loggedIn(it -> it.call(method, request));
+    var _ = writer.loggedIn(it -> it.call(method, request));
   }
 
   private void put(String key) throws IOException, InterruptedException {

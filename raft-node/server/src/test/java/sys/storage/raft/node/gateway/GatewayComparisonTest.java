@@ -124,8 +124,7 @@ class GatewayComparisonTest {
           });
       for (int seen = -1; seen < text.toString().length() && !end.isDone(); ) {
         seen = text.toString().length();
-        var unused =
-            end.copy().completeOnTimeout(false, SILENCE_MILLIS, TimeUnit.MILLISECONDS).get();
+        var _ = end.copy().completeOnTimeout(false, SILENCE_MILLIS, TimeUnit.MILLISECONDS).get();
       }
       boolean whole = end.getNow(false);
       body.close();

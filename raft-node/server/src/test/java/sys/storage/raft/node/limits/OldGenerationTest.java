@@ -81,7 +81,7 @@ class OldGenerationTest {
       List<byte[]> live = promote(Integer.parseInt(arguments[0]));
       try {
         for (int garbage = 1; garbage <= Integer.parseInt(arguments[1]); garbage++) {
-          var unused = promote(1);
+          var _ = promote(1);
           if (garbage % Integer.parseInt(arguments[2]) == 0) {
             OldGeneration.collectIfGrown();
           }

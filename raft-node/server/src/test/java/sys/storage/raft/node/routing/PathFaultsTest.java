@@ -86,8 +86,7 @@ class PathFaultsTest {
       cluster.proxy.limit(cluster.follower, 1_000_000, Duration.ofMillis(40));
 
       // The client's wait ends before the value has arrived.
-      var unused =
-          call(follower, "Put key: 'k' value: '%s'".formatted(TextFormat.escapeBytes(value)));
+      var _ = call(follower, "Put key: 'k' value: '%s'".formatted(TextFormat.escapeBytes(value)));
 
       await("the value at the follower")
           .atMost(Duration.ofSeconds(30))

@@ -97,7 +97,7 @@ record Region(TestCluster cluster) implements AutoCloseable {
 
   /** Waits until the standby reports a state with a message that contains the text. */
   void awaitCopying(String state, String text) {
-    var unused =
+    var _ =
         awaitStatus(
             status ->
                 status

@@ -100,7 +100,7 @@ class StandbyCompressionTest {
   }
 
   private void putJson(Region region, String key) {
-    var unused = region.etcd().put(key, new String(Values.json(random, VALUE_BYTES), UTF_8));
+    var _ = region.etcd().put(key, new String(Values.json(random, VALUE_BYTES), UTF_8));
   }
 
   private void relay(HttpExchange exchange, URI target) throws IOException {

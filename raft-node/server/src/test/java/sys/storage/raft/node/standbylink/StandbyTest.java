@@ -76,7 +76,7 @@ class StandbyTest {
         assertThatThrownBy(() -> etcd.put("after", "2")).hasMessageContaining(address);
         assertThatThrownBy(() -> etcd.get("after")).hasMessageContaining(address);
       }
-      var unused =
+      var _ =
           standby.awaitStatus(
               it ->
                   it.copying()
@@ -99,7 +99,7 @@ class StandbyTest {
         String[] session = {
           KvHeaders.CLIENT_ID, UUID.randomUUID().toString(), KvHeaders.SEQUENCE, "1"
         };
-        var unused = client.put("round", new byte[] {(byte) round});
+        var _ = client.put("round", new byte[] {(byte) round});
         String first = Http.put(key(primary, "once"), "v", session).body();
         long revision = primary.cluster().status().revision();
 
@@ -140,7 +140,7 @@ class StandbyTest {
   void aFormerPrimaryIsFencedAndItsLastWritesAreSaved() throws Exception {
     try (Region a = region("a", 1);
         Region b = region("b", 1)) {
-      var unused = a.etcd().put("both", "1");
+      var _ = a.etcd().put("both", "1");
       b.follow(a);
       b.awaitCopyOf(a);
       b.tell(NOWHERE);
@@ -203,14 +203,14 @@ class StandbyTest {
           .until(
               () -> {
                 for (int i = 0; i < 8; i++) {
-                  var unused = primary.etcd().put("large" + i, "x".repeat(300_000));
+                  var _ = primary.etcd().put("large" + i, "x".repeat(300_000));
                 }
                 var snapshot = new AdminRequest.Snapshot(primary.cluster().id(), 1);
-                var unused = ok(primary.cluster().leader().admin().snapshot(snapshot));
+                var _ = ok(primary.cluster().leader().admin().snapshot(snapshot));
                 return isCompacted(member, copied + 1);
               });
 
-      var unused = standby.cluster().start("n0");
+      var _ = standby.cluster().start("n0");
 
       standby.awaitCopyOf(primary);
       assertThat(standby.status().diverged()).isEmpty();
@@ -234,7 +234,7 @@ class StandbyTest {
   void aClusterWithOtherDataIsNeverOverwritten() throws Exception {
     try (Region primary = region("a", 1);
         Region other = region("b", 1)) {
-      var unused = primary.etcd().put("a", "1");
+      var _ = primary.etcd().put("a", "1");
       long revision = other.etcd().put("b", "1");
 
       other.follow(primary);
@@ -252,7 +252,7 @@ class StandbyTest {
     try (Region primary = region("a", 1);
         Region standby = region("b", 1)) {
       standby.follow(primary);
-      var unused = primary.etcd().put("short", "1", primary.etcd().grant(3_600));
+      var _ = primary.etcd().put("short", "1", primary.etcd().grant(3_600));
       standby.awaitCopyOf(primary);
       assertThatThrownBy(
               () ->

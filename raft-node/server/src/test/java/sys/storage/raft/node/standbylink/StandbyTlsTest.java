@@ -34,10 +34,10 @@ public class StandbyTlsTest {
   public static void addUsers(EtcdClient etcd) {
     var auth = AuthGrpc.newBlockingStub(etcd.channel()).withWaitForReady();
     for (String name : List.of("root", "reader")) {
-      var unused =
+      var _ =
           auth.userAdd(AuthUserAddRequest.newBuilder().setName(name).setPassword(PASSWORD).build());
     }
-    var unused = auth.roleAdd(AuthRoleAddRequest.newBuilder().setName("root").build());
+    var _ = auth.roleAdd(AuthRoleAddRequest.newBuilder().setName("root").build());
     var unused2 =
         auth.userGrantRole(
             AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root").build());
@@ -63,7 +63,7 @@ public class StandbyTlsTest {
       tls.cluster.growWithEtcd(1);
       var primary = new Region(tls.cluster);
       try (var etcd = new EtcdClient(tls.cluster.leader().etcd(), TlsClusterTest.trusting(tls))) {
-        var unused = etcd.put("a", "1");
+        var _ = etcd.put("a", "1");
         addUsers(etcd);
       }
       String authority = Files.readString(tls.authority.file(root));

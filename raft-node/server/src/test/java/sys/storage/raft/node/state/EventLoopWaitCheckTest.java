@@ -47,7 +47,7 @@ class EventLoopWaitCheckTest {
       swallowing(lock::lockWrite, loop);
       assertReported();
     } finally {
-      var unused = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+      var _ = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
     }
   }
 

@@ -80,7 +80,7 @@ class LockedStateTest extends SharedCluster {
     try {
       for (int i = 0; i < writes; i++) {
         long index = ok(node().admin().status(false)).commitIndex();
-        var unused =
+        var _ =
             send(
                 request("/kv/large")
                     .header("Content-Type", "application/octet-stream")

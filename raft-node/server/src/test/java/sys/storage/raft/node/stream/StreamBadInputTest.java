@@ -101,7 +101,7 @@ class StreamBadInputTest {
             () -> {
               var inbox = new StreamInbox();
               WebSocket socket = inbox.connect(cluster().leader().api());
-              var unused = socket.sendBinary(ByteBuffer.wrap(frame), true);
+              var _ = socket.sendBinary(ByteBuffer.wrap(frame), true);
 
               inbox.assertClosed(code, says);
             });

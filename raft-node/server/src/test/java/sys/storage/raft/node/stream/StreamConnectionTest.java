@@ -140,7 +140,7 @@ class StreamConnectionTest {
     byte[] key = {'k'};
     var put = new Operation.Put(Key.of(key), Value.of(new byte[MemoryPool.SMALL_BYTES + 1]));
     byte[] command = CommandCodec.encode(new Command(Optional.empty(), List.of(), List.of(put)));
-    var unused = state.apply(List.of(Entry.create(1, 1, 1, Entry.Kind.COMMAND, command)));
+    var _ = state.apply(List.of(Entry.create(1, 1, 1, Entry.Kind.COMMAND, command)));
     MemberView member = proxy(MemberView.class, (_, _) -> false);
     MemoryPool requests = account.pool(Share.REQUESTS);
     try (RaftNode node = blankNode(directory);

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.testing;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
 
@@ -168,7 +169,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   public void stop(String name) throws IOException {
-    nodes.remove(name).close();
+    requireNonNull(nodes.remove(name)).close();
   }
 
   public TestNode node(String name) {

@@ -85,7 +85,7 @@ class CertificateDirectoriesTest {
     var refusals = new ArrayList<String>();
     for (int i = 0; i < 100; i++) {
       try {
-        var unused = load(directories.damaged());
+        var _ = load(directories.damaged());
       } catch (UnusableFileException e) {
         refusals.add(e.getMessage());
       }

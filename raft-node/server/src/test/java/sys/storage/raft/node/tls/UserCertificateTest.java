@@ -53,14 +53,14 @@ class UserCertificateTest {
           AuthUserAddRequest.newBuilder()
               .setName(name)
               .setOptions(UserAddOptions.newBuilder().setNoPassword(true));
-      var unused = auth.userAdd(user.build());
+      var _ = auth.userAdd(user.build());
       var unused2 = auth.roleAdd(AuthRoleAddRequest.newBuilder().setName(name).build());
       var unused3 =
           auth.userGrantRole(
               AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name).build());
     }
     var permission = Permission.newBuilder().setPermType(Permission.Type.READWRITE).setKey(KEY);
-    var unused =
+    var _ =
         auth.roleGrantPermission(
             AuthRoleGrantPermissionRequest.newBuilder().setName(NAME).setPerm(permission).build());
     var unused2 = auth.authEnable(AuthEnableRequest.getDefaultInstance());

@@ -83,7 +83,7 @@ final class Scale {
             IntStream.range(from, Math.min(from + KEYS_AT_ONCE, demand.keyCount()))
                 .mapToObj(key -> BatchOperation.delete(PacedLoad.key(key), new Condition.Always()))
                 .toList();
-        var unused = client.batch(deletions);
+        var _ = client.batch(deletions);
       }
     }
   }

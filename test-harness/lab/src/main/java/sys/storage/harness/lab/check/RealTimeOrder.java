@@ -67,7 +67,7 @@ public final class RealTimeOrder {
             .filter(Operation::acknowledgedPut)
             .sorted(
                 Comparator.comparingLong(Operation::revision)
-                    .thenComparing(put -> -put.recorded().callTime()))
+                    .thenComparingLong(put -> -put.recorded().callTime()))
             .toList();
     if (byRevision.isEmpty()) {
       return;

@@ -168,8 +168,7 @@ final class OrdinaryUse implements AutoCloseable {
             .setKey(ByteString.copyFromUtf8("ordinary-" + number % KEYS))
             .setValue(ByteString.copyFromUtf8(Store.VALUE))
             .build();
-    var unused =
-        KVGrpc.newBlockingStub(member).withDeadlineAfter(30, TimeUnit.SECONDS).put(request);
+    var _ = KVGrpc.newBlockingStub(member).withDeadlineAfter(30, TimeUnit.SECONDS).put(request);
   }
 
   private void add(String name, String unit, double value) {

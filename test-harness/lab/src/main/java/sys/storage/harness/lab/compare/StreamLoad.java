@@ -95,7 +95,7 @@ final class StreamLoad implements Generator {
                     case READ -> new StreamRequest.Get(id, Consistency.LINEARIZABLE, KEY);
                     case LOCAL_READ -> new StreamRequest.Get(id, Consistency.LOCAL, KEY);
                   });
-      var unused = reply.whenComplete((answer, failure) -> goOn(askedNanos, answer, failure));
+      var _ = reply.whenComplete((answer, failure) -> goOn(askedNanos, answer, failure));
     }
 
     private void goOn(long askedNanos, @Nullable StreamReply answer, @Nullable Throwable failure) {

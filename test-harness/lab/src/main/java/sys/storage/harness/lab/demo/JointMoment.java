@@ -35,7 +35,7 @@ public final class JointMoment implements AutoCloseable {
     this.pods = cluster.pods().stream().collect(toMap(pod -> pod.getMetadata().getName(), p -> p));
     this.incident = incident;
     // The first request to a member reads the secret and connects, which can outlast the phase.
-    var unused = members.observe();
+    var _ = members.observe();
     this.watch = cluster.watch(this::take, () -> {});
   }
 

@@ -79,7 +79,7 @@ final class TrainingCluster implements AutoCloseable {
       EtcdTraffic.sendSequentially(nodes.getLast().etcd());
       // On a busy machine, an election may have made the founder a follower already. The founder
       // then refuses the transfer, and the cache is still good.
-      var unused =
+      var _ =
           nodes
               .getFirst()
               .admin()

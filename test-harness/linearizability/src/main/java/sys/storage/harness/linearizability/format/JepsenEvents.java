@@ -211,6 +211,6 @@ final class JepsenEvents {
   }
 
   private static Optional<String> text(Object value) {
-    return value == Edn.NIL ? Optional.empty() : Optional.of(value.toString());
+    return Edn.NIL.equals(value) ? Optional.empty() : Optional.of(value.toString());
   }
 }

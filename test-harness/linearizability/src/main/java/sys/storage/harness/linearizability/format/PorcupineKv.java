@@ -64,7 +64,7 @@ public final class PorcupineKv {
 
   private static String text(Map<?, ?> event, String name) {
     Object value = event.get(name);
-    if (value == null || value == Edn.NIL) {
+    if (value == null || Edn.NIL.equals(value)) {
       throw new IllegalArgumentException(
           "no %s in %s".formatted(name, Excerpt.of(event.toString())));
     }

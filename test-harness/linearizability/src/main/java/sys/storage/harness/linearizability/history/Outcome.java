@@ -14,5 +14,6 @@ public sealed interface Outcome<O> {
   record Fail<O>(String reason) implements Outcome<O> {}
 
   /** The outcome is unknown. The operation may take effect at any time after its call, or never. */
+  @SuppressWarnings("AvoidCommonTypeNames") // The name is Jepsen's, and is released.
   record Info<O>(String reason) implements Outcome<O> {}
 }

@@ -28,7 +28,7 @@ final class Timeline {
     Arrays.sort(
         events,
         Comparator.comparingLong((Integer event) -> time(operations.get(event / 2), event % 2))
-            .thenComparing(event -> event % 2));
+            .thenComparingInt(event -> event % 2));
     for (int place = 0; place < events.length; place++) {
       int operation = events[place] / 2;
       if (events[place] % 2 == 0) {

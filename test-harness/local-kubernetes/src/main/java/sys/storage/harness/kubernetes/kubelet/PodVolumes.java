@@ -73,7 +73,7 @@ final class PodVolumes {
     for (JsonNode volume : Json.at(pod, "spec", "volumes")) {
       if (name.equals(Json.text(volume, kind, kind.equals("secret") ? "secretName" : "name"))) {
         try {
-          var unused = prepare(volume);
+          var _ = prepare(volume);
         } catch (ConfigurationMissing e) {
           LOG.debug("{} keeps the files that it has: {}", Meta.name(pod), e.text());
         }

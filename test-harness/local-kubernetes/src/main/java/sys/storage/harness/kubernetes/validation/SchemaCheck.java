@@ -1,5 +1,7 @@
 package sys.storage.harness.kubernetes.validation;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
@@ -229,7 +231,9 @@ final class SchemaCheck {
     value.properties().forEach(e -> fields.put(e.getKey(), e.getValue()));
     schema.properties().keySet().stream()
         .filter(fields::containsKey)
-        .forEach(name -> visitField(fields.remove(name), schema.field(name), prefix + name));
+        .forEach(
+            name ->
+                visitField(requireNonNull(fields.remove(name)), schema.field(name), prefix + name));
     fields.forEach((name, field) -> visitField(field, schema.field(name), prefix + name));
   }
 

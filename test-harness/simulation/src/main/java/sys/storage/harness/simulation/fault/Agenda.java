@@ -12,7 +12,7 @@ final class Agenda {
   private record Item(long atNanos, long number, Supplier<List<Step>> steps) {}
 
   private final PriorityQueue<Item> items =
-      new PriorityQueue<>(Comparator.comparingLong(Item::atNanos).thenComparing(Item::number));
+      new PriorityQueue<>(Comparator.comparingLong(Item::atNanos).thenComparingLong(Item::number));
   private long number;
   private long reachedNanos;
 

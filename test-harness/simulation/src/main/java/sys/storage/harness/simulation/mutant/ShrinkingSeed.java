@@ -33,7 +33,7 @@ public final class ShrinkingSeed implements LongFunction<Map<String, String>> {
   @Override
   public Map<String, String> apply(long seed) {
     try {
-      var unused = new SeedRun(seed).run();
+      var _ = new SeedRun(seed).run();
       return Map.of();
     } catch (SimulationFailure failure) {
       FailureReport report = FailureReport.of(failure, BUDGET, _ -> {});

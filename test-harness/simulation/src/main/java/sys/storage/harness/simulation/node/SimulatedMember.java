@@ -51,7 +51,7 @@ public final class SimulatedMember {
 
   /** Replicates and executes a command. */
   public void propose(byte[] payload, Consumer<ProposalResult> answer) {
-    var unused =
+    var _ =
         member
             .propose(payload)
             .thenAccept(
@@ -65,7 +65,7 @@ public final class SimulatedMember {
 
   /** Waits until {@link #state} may be read. */
   public void read(boolean lease, Consumer<Reply> answer) {
-    var unused = member.read(lease).thenAccept(answer);
+    var _ = member.read(lease).thenAccept(answer);
   }
 
   /** Takes clients' requests, whether this member leads or not. */
@@ -75,12 +75,12 @@ public final class SimulatedMember {
 
   /** Sends a request to the core and passes its reply to {@code answer}. */
   public void request(LongFunction<Event> event, Consumer<Reply> answer) {
-    var unused = member.request(event).thenAccept(answer);
+    var _ = member.request(event).thenAccept(answer);
   }
 
   /** Saves a snapshot now, without waiting for the interval. */
   public void saveSnapshot() {
-    var unused = member.takeSnapshot(TransferThrottle.UNLIMITED);
+    var _ = member.takeSnapshot(TransferThrottle.UNLIMITED);
   }
 
   /** Drops the entries that the newest snapshot covers, even if a peer needs them. */

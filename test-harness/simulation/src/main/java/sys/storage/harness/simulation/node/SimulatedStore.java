@@ -176,7 +176,7 @@ public final class SimulatedStore {
 
   /** Throws any failure in an event of its own, because the future would swallow a violation. */
   private <T> void deliver(CompletableFuture<T> result, Consumer<T> answer) {
-    var unused =
+    var _ =
         result
             .thenAccept(answer)
             .whenComplete(

@@ -33,7 +33,7 @@ final class Refusals {
     if (rate > 0 && draws.chance(rate)) {
       rare.saw(Rare.API_CALL_REFUSED);
       if (draws.chance(0.5)) {
-        var unused = call.get();
+        var _ = call.get();
       }
       throw new KubernetesClientException("the server is overloaded", OVERLOADED, null);
     }

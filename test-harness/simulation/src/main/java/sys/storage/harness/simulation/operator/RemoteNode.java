@@ -88,7 +88,7 @@ final class RemoteNode implements AdminApi {
   private static <F, T> void answer(
       Supplier<CompletableFuture<F>> call, Consumer<Answer<T>> answer, Function<F, T> result) {
     try {
-      var unused =
+      var _ =
           call.get()
               .whenComplete(
                   (found, failure) ->

@@ -88,7 +88,7 @@ final class RemoteWrites implements KubernetesWrites {
   }
 
   private void write(Runnable write) {
-    Optional<Boolean> unused =
+    var _ =
         call(
             () -> {
               write.run();

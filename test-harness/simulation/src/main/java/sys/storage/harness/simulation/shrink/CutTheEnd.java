@@ -27,6 +27,6 @@ final class CutTheEnd implements Shrinker.Pass {
       long lastMilli = Math.max(0, failure.atNanos() / MILLI);
       steps.add(Steps.until(Duration.ofMillis(lastMilli)));
     }
-    var unused = attempts.succeed(new Scenario(best.setting(), steps));
+    var _ = attempts.succeed(new Scenario(best.setting(), steps));
   }
 }

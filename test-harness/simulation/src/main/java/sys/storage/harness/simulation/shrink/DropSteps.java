@@ -8,7 +8,6 @@ final class DropSteps implements Shrinker.Pass {
   @Override
   public void run(Attempts attempts) {
     Steps steps = Steps.of(attempts.best());
-    var unused =
-        DeltaDebugging.<Step>minimise(steps.body(), body -> attempts.succeed(steps.with(body)));
+    var _ = DeltaDebugging.<Step>minimise(steps.body(), body -> attempts.succeed(steps.with(body)));
   }
 }

@@ -42,7 +42,7 @@ public final class Replay implements Trial {
   static List<LostMessage> losses(Scenario scenario) {
     var timeline = new Timeline();
     var storyteller = new Storyteller(timeline);
-    var unused = play(scenario, timeline, new Audience(storyteller, storyteller, storyteller));
+    var _ = play(scenario, timeline, new Audience(storyteller, storyteller, storyteller));
     return storyteller.lost();
   }
 

@@ -26,7 +26,7 @@ final class RoundTimes implements Shrinker.Pass {
       for (int i = 0; i < best.steps().size(); i++) {
         var steps = new ArrayList<>(attempts.best().steps());
         steps.set(i, rounding.apply(steps.get(i)));
-        var unused = succeed(attempts, attempts.best(), steps);
+        var _ = succeed(attempts, attempts.best(), steps);
       }
     }
   }

@@ -32,7 +32,7 @@ final class SpellOutLosses implements Shrinker.Pass {
     }
     List<LostMessage> lost = Replay.losses(best);
     if (lost.size() <= MOST) {
-      var unused = attempts.succeed(spelledOut(best, lost));
+      var _ = attempts.succeed(spelledOut(best, lost));
     }
   }
 

@@ -16,7 +16,7 @@ final class UsualOptions implements Shrinker.Pass {
       return;
     }
     Scenario scenario = attempts.best();
-    var unused =
+    var _ =
         DeltaDebugging.<Map.Entry<Option, Double>>minimise(
             List.copyOf(scenario.setting().options().entrySet()),
             options -> attempts.succeed(with(scenario, options)));

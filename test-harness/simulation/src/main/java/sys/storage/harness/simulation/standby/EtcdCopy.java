@@ -110,7 +110,7 @@ final class EtcdCopy implements AutoCloseable {
     log.add(
         Entry.create(
             log.size() + 1L, 1, TimeUnit.NANOSECONDS.toMillis(world.nanos()), kind, payload));
-    var unused = reference.execute(log.getLast());
+    var _ = reference.execute(log.getLast());
   }
 
   private boolean claimsNoLoss() {

@@ -42,7 +42,7 @@ final class EtcdFollower implements LocalClusterAccess, AutoCloseable {
 
   void catchUp() {
     while (state().appliedIndex() < cluster.log.size()) {
-      var unused = machine.execute(cluster.log.get((int) state().appliedIndex()));
+      var _ = machine.execute(cluster.log.get((int) state().appliedIndex()));
     }
     world.require(
         state().lineage().equals(cluster.lineage()),
@@ -67,7 +67,7 @@ final class EtcdFollower implements LocalClusterAccess, AutoCloseable {
     }
     busy = true;
     try {
-      var unused = replicator.step(Optional.of(etcd), cluster.forced);
+      var _ = replicator.step(Optional.of(etcd), cluster.forced);
     } catch (InterruptedException impossible) {
       throw new IllegalStateException(impossible);
     } finally {

@@ -87,7 +87,7 @@ final class Link implements PrimaryClient {
 
   private void deliverLate(Call<?> call) {
     try {
-      var unused = deliver(call);
+      var _ = deliver(call);
     } catch (IOException _) {
       // The caller no longer waits for the answer.
     } catch (InterruptedException impossible) {
@@ -143,7 +143,7 @@ final class Link implements PrimaryClient {
   public Snapshot snapshot() throws IOException, InterruptedException {
     return call(
         (_, member) -> {
-          var unused = confirm(member);
+          var _ = confirm(member);
           Replica.Backup taken = member.takeSnapshot();
           return new Snapshot(
               taken.metadata().index(),

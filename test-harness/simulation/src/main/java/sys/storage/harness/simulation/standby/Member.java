@@ -182,7 +182,7 @@ final class Member implements LocalClusterAccess, LogPageReader.Log, AutoCloseab
     copier = Optional.of(running);
     mode = cluster.promotionMode();
     hasEndpoints = link.isPresent();
-    var unused = running.step(link.map(PrimaryClient.class::cast), mode);
+    var _ = running.step(link.map(PrimaryClient.class::cast), mode);
     link.flatMap(Link::foundPrimary).ifPresent(found -> primaryAnswered = found);
     if (running.status().message().contains("is a former primary")) {
       world.meet(Rare.STANDBY_REFUSED_A_FORMER_PRIMARY);

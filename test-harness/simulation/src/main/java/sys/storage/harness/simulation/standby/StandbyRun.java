@@ -205,7 +205,7 @@ public final class StandbyRun {
       case 4, 5, 6 -> member.compactLog();
       case 7, 8, 9, 10, 11 -> {
         member.catchUp();
-        var unused = member.takeSnapshot();
+        var _ = member.takeSnapshot();
       }
       case 12, 13 ->
           cluster.append(

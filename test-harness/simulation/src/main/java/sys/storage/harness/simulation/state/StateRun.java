@@ -146,7 +146,7 @@ public final class StateRun {
   }
 
   private void execute(Entry.Kind kind, ReplicatedSettings rules) {
-    var unused = reply(kind, rules.encode());
+    var _ = reply(kind, rules.encode());
   }
 
   private void execute(StateCommands.Asked asked) {

@@ -87,7 +87,7 @@ public final class WatchRun {
     Replica replica = members.get(member);
     long index = replica.state().appliedIndex();
     for (long end = Math.min(log.end(), index + entries); index < end; index++) {
-      var unused = replica.execute(log.entry(index + 1));
+      var _ = replica.execute(log.entry(index + 1));
     }
   }
 

@@ -104,7 +104,7 @@ final class ParserErrorTest {
         text.append(alphabet.charAt(random.nextInt(alphabet.length())));
       }
       try {
-        var unused = Parser.parse(text.toString());
+        var _ = Parser.parse(text.toString());
       } catch (ScriptError expected) {
         assertThat(expected.line()).isPositive();
         assertThat(expected.column()).isPositive();

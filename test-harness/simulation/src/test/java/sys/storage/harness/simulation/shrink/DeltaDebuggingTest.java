@@ -14,7 +14,7 @@ import net.jqwik.api.constraints.Size;
 
 final class DeltaDebuggingTest {
 
-  private static final int MOST = 60;
+  static final int MOST = 60;
 
   private static List<Integer> upTo(int size) {
     return IntStream.range(0, size).boxed().toList();
@@ -41,7 +41,7 @@ final class DeltaDebuggingTest {
     assertThat(fails.test(left)).isTrue();
     for (int i = 0; i < left.size(); i++) {
       var shorter = new ArrayList<>(left);
-      shorter.remove(i);
+      shorter.remove(/* index */ i);
       assertThat(fails.test(shorter)).isFalse();
     }
   }

@@ -295,7 +295,7 @@ public final class BucketStore implements BackupStore {
     @Override
     public void finish() throws StoreException {
       if (upload.isPresent()) {
-        var unused =
+        var _ =
             told(
                 () ->
                     s3.completeMultipartUpload(
@@ -307,7 +307,7 @@ public final class BucketStore implements BackupStore {
         upload = Optional.empty();
       } else {
         byte[] all = first.orElse(new byte[0]);
-        var unused =
+        var _ =
             told(
                 () ->
                     s3.putObject(

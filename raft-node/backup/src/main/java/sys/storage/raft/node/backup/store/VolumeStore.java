@@ -168,7 +168,7 @@ public final class VolumeStore implements BackupStore {
 
   @Override
   public void delete(String name) throws StoreException {
-    var unused = told(() -> Files.deleteIfExists(root.resolve(name)));
+    var _ = told(() -> Files.deleteIfExists(root.resolve(name)));
   }
 
   @Override
@@ -196,7 +196,7 @@ public final class VolumeStore implements BackupStore {
       if (bytes.length >= LARGE_BYTES && told(file::position) == 0) {
         deleteOtherAttempts();
       }
-      var unused =
+      var _ =
           told(
               () -> {
                 for (ByteBuffer left = ByteBuffer.wrap(bytes); left.hasRemaining(); ) {
@@ -226,7 +226,7 @@ public final class VolumeStore implements BackupStore {
 
     @Override
     public void finish() throws StoreException {
-      var unused =
+      var _ =
           told(
               () -> {
                 file.force(true);

@@ -1,6 +1,7 @@
 package sys.storage.raft.node.backup.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -256,7 +257,7 @@ public final class MemoryBucket implements AutoCloseable {
       return;
     }
     var whole = new ByteArrayOutputStream();
-    uploads.remove(id).values().forEach(whole::writeBytes);
+    requireNonNull(uploads.remove(id)).values().forEach(whole::writeBytes);
     store(key, whole.toByteArray());
     send(call, 200, "<CompleteMultipartUploadResult/>");
   }

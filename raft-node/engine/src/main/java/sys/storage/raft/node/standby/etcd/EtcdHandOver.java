@@ -118,7 +118,7 @@ final class EtcdHandOver {
    */
   private void seal(EtcdClient etcd) throws IOException, InterruptedException {
     progress.accept("stopping etcd's writes, and taking its last revisions: keep etcd running");
-    var unused = copier.head(etcd);
+    var _ = copier.head(etcd);
     if (!alarms.sweep(etcd, roleVersion).raised()) {
       var _ = check.require(etcd);
       // A change of the accounts needs a person if it is first seen under the alarm.

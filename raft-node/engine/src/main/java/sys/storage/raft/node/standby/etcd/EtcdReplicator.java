@@ -304,7 +304,7 @@ public final class EtcdReplicator implements AutoCloseable {
   private void poll(EtcdClient etcd) throws IOException, InterruptedException {
     history.checkLog(etcd);
     if (copier.checkUsers(etcd)) {
-      var unused = copier.copyLeases(etcd, REFRESHED_LEASES);
+      var _ = copier.copyLeases(etcd, REFRESHED_LEASES);
     }
     nextPollNanos = cluster.nanos() + POLL.toNanos();
   }

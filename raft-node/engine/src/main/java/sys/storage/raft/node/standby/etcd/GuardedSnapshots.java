@@ -24,7 +24,7 @@ record GuardedSnapshots(
       history.checkSample(etcd);
       Lineage lineage = cluster.state().lineage();
       if (SwitchAlarms.mayExist(lineage)) {
-        var unused = alarms.sweep(etcd, lineage.standing().version());
+        var _ = alarms.sweep(etcd, lineage.standing().version());
       }
       return snapshot;
     } catch (IOException | InterruptedException e) {

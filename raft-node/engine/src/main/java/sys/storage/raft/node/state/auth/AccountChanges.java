@@ -131,7 +131,7 @@ public final class AccountChanges {
 
   private Accounts delete(AuthUserDeleteRequest request) throws EtcdFailure {
     requireNotRoot(request.getName());
-    var unused = user(request.getName());
+    var _ = user(request.getName());
     users.remove(request.getName());
     return result();
   }
@@ -146,7 +146,7 @@ public final class AccountChanges {
   private Accounts grant(AuthUserGrantRoleRequest request) throws EtcdFailure {
     User user = user(request.getUser());
     if (!request.getRole().equals(Accounts.ROOT)) {
-      var unused = role(request.getRole());
+      var _ = role(request.getRole());
     }
     SortedSet<String> granted = new TreeSet<>(user.roles());
     if (!granted.add(request.getRole())) {
@@ -181,7 +181,7 @@ public final class AccountChanges {
 
   private Accounts delete(AuthRoleDeleteRequest request) throws EtcdFailure {
     requireNotRoot(request.getRole());
-    var unused = role(request.getRole());
+    var _ = role(request.getRole());
     roles.remove(request.getRole());
     users.replaceAll(
         (_, user) -> {

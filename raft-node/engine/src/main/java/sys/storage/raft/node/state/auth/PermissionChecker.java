@@ -141,7 +141,7 @@ public final class PermissionChecker {
   /** Requires an authenticated user, regardless of the user's permissions. */
   public void requireUser(Caller caller) throws EtcdFailure {
     if (!mayDoAll(caller)) {
-      var unused = user(caller, Reason.PERMISSION_DENIED);
+      var _ = user(caller, Reason.PERMISSION_DENIED);
     }
   }
 

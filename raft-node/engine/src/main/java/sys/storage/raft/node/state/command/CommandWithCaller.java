@@ -69,7 +69,7 @@ public record CommandWithCaller(Caller caller, Origin origin, ByteBuffer command
     }
     ByteBuffer rest = encoded.slice();
     var in = new ByteReader(rest);
-    var unused = in.octet();
+    var _ = in.octet();
     var origin = new Origin(in.text(), Math.clamp(in.number(), 1, Integer.MAX_VALUE));
     return decode(origin, rest.slice());
   }
@@ -84,7 +84,7 @@ public record CommandWithCaller(Caller caller, Origin origin, ByteBuffer command
     }
     ByteBuffer rest = encoded.slice();
     var in = new ByteReader(rest);
-    var unused = in.octet();
+    var _ = in.octet();
     long since = in.number();
     return new CommandWithCaller(new Caller(in.text(), since), origin, rest.slice());
   }

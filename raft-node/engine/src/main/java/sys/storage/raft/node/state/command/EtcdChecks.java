@@ -103,8 +103,8 @@ public final class EtcdChecks {
    */
   public static void check(TxnRequest txn, int maxOperations) throws EtcdFailure {
     checkParts(txn, maxOperations);
-    var unused = written(txn.getSuccessList());
-    unused = written(txn.getFailureList());
+    var _ = written(txn.getSuccessList());
+    var _ = written(txn.getFailureList());
   }
 
   private static void checkParts(TxnRequest txn, int maxOperations) throws EtcdFailure {

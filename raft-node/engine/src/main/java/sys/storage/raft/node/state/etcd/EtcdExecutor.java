@@ -296,7 +296,7 @@ public final class EtcdExecutor {
             : Value.of(put.getValue().toByteArray());
     long lease =
         put.getIgnoreLease() ? before.map(KeyValue::lease).orElse(Leases.NONE) : put.getLease();
-    var unused = keyspace.put(key, value, lease);
+    var _ = keyspace.put(key, value, lease);
     changed = true;
     if (!plainPut.hasHeader()) {
       plainPut = PutResponse.newBuilder().setHeader(header()).build();

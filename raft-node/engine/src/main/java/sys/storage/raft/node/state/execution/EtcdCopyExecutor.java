@@ -48,7 +48,7 @@ final class EtcdCopyExecutor {
     }
     int level = data.sessions().level();
     try (DataInputStream body = whole.open()) {
-      var unused = data.replace(body);
+      var _ = data.replace(body);
     }
     // Findings may have raised the level since the snapshot was converted.
     data.sessions().raiseLevel(level);

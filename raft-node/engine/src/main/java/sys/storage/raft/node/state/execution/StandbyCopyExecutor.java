@@ -88,7 +88,7 @@ final class StandbyCopyExecutor {
   private void execute(Entry entry, EpochHistory epochs) {
     switch (entry.kind()) {
       case COMMAND -> {
-        var unused = data.execute(entry, entry.logTimeMillis() + epochs.clockOffsetMillis());
+        var _ = data.execute(entry, entry.logTimeMillis() + epochs.clockOffsetMillis());
       }
       case FEATURE_LEVEL -> data.apply(ReplicatedSettings.decode(entry.payload()));
       case BLANK, CONFIGURATION -> {}
@@ -144,7 +144,7 @@ final class StandbyCopyExecutor {
       }
       Lineage kept = keepDiverged(lineage, source.epochs());
       try (DataInputStream body = whole.open()) {
-        var unused = data.replace(body);
+        var _ = data.replace(body);
       }
       long clock = end.logTimeMillis() + source.epochs().clockOffsetMillis();
       return kept.copying(

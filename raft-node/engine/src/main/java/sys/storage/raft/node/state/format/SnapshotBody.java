@@ -527,7 +527,7 @@ public final class SnapshotBody {
           && history.bytesFrom(firstChanged) > historyRoom) {
         history.forgetOldest();
       }
-      var unused = history.append(change);
+      var _ = history.append(change);
     }
 
     @Override

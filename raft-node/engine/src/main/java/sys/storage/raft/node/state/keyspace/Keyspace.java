@@ -279,7 +279,7 @@ public final class Keyspace implements AutoCloseable {
         Integer.MAX_VALUE,
         entry -> {
           KeyRecord old = records.read(entry);
-          var unused = delete(entry.key(), OptionalInt.of(entry.block()), Optional.of(old));
+          var _ = delete(entry.key(), OptionalInt.of(entry.block()), Optional.of(old));
           return old.live();
         });
   }

@@ -173,7 +173,7 @@ public final class Leases implements AutoCloseable {
 
   void detach(long id, Key key) {
     if (id != NONE) {
-      var unused = keys.orElseThrow().remove(entry(id, key.bytes()));
+      var _ = keys.orElseThrow().remove(entry(id, key.bytes()));
     }
   }
 

@@ -23,6 +23,7 @@ final class OffHeapChunk implements AutoCloseable {
    *
    * @throws IllegalStateException if the JVM cannot allocate that much off-heap memory
    */
+  @SuppressWarnings("MustBeClosedChecker") // The chunk owns the arena, and closes it.
   static OffHeapChunk allocate(int bytes) {
     Arena arena = Arena.ofShared();
     try {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import sys.storage.raft.node.fairness.Holder;
 
@@ -68,7 +69,7 @@ final class Session {
     if (replies.size() > SessionTable.REPLIES_PER_SESSION) {
       long first = replies.firstKey();
       forgotten = Math.max(forgotten, first);
-      replyBytes -= replies.remove(first).length + REPLY_OVERHEAD_BYTES;
+      replyBytes -= Objects.requireNonNull(replies.remove(first)).length + REPLY_OVERHEAD_BYTES;
     }
   }
 

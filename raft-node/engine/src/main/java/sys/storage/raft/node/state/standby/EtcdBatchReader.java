@@ -82,7 +82,7 @@ public final class EtcdBatchReader {
     if (event.getType() == Event.EventType.DELETE) {
       return keyspace.delete(key);
     }
-    var unused = keyspace.put(key, Value.of(theirs.getValue().toByteArray()), theirs.getLease());
+    var _ = keyspace.put(key, Value.of(theirs.getValue().toByteArray()), theirs.getLease());
     KeyValue ours = keyspace.get(key).orElseThrow();
     return ours.version() == theirs.getVersion()
         && EtcdRevisions.toEtcd(ours.createRevision()) == theirs.getCreateRevision();

@@ -128,9 +128,9 @@ class EtcdRangeReaderTest {
         switch (request.getSortTarget()) {
           case KEY, UNRECOGNIZED -> Comparator.comparing(it -> it.getKey().toStringUtf8());
           case VALUE -> Comparator.comparing(it -> it.getValue().toStringUtf8());
-          case VERSION -> Comparator.comparing(KeyValue::getVersion);
-          case CREATE -> Comparator.comparing(KeyValue::getCreateRevision);
-          case MOD -> Comparator.comparing(KeyValue::getModRevision);
+          case VERSION -> Comparator.comparingLong(KeyValue::getVersion);
+          case CREATE -> Comparator.comparingLong(KeyValue::getCreateRevision);
+          case MOD -> Comparator.comparingLong(KeyValue::getModRevision);
         };
     List<KeyValue> passing =
         all.stream()

@@ -129,7 +129,7 @@ final class KeyCountTest {
         if (step % 170 == 0) {
           state.restore(StateDriver.input(SnapshotMetadata.NONE, driver.snapshot()));
         } else if (step % 250 == 0) {
-          var unused =
+          var _ =
               apply(
                   state,
                   EtcdCommand.Kind.COMPACT,
@@ -159,12 +159,12 @@ final class KeyCountTest {
   private long bytesAllocatedAmongDeletedKeys(int keys) throws Exception {
     try (var driver = driver(LONG_HISTORY, 0)) {
       for (int first = 0; first < keys; first += 100) {
-        var unused =
+        var _ =
             write(
                 driver.state,
                 IntStream.range(first, first + 100).mapToObj(it -> put(it, 0)).toList());
       }
-      var unused = write(driver.state, List.of(delete(0, keys / 2), delete(keys / 2 + 1, keys)));
+      var _ = write(driver.state, List.of(delete(0, keys / 2), delete(keys / 2 + 1, keys)));
       var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
       var allocated = new ArrayList<Long>();
       for (int i = 0; i < 3; i++) {
@@ -180,7 +180,7 @@ final class KeyCountTest {
   private long bytesAllocatedByPages(int keys) throws Exception {
     try (var driver = driver(LONG_HISTORY, 0)) {
       for (int first = 0; first < keys; first += 100) {
-        var unused =
+        var _ =
             write(
                 driver.state,
                 IntStream.range(first, first + 100).mapToObj(it -> put(it, 0)).toList());

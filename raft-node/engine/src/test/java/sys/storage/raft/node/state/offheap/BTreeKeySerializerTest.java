@@ -16,7 +16,7 @@ class BTreeKeySerializerTest {
       Object node = serializer.valueArrayFromArray(odd);
       for (int earlier = 0; earlier <= 2 * size; earlier++) {
         for (int wanted = 0; wanted <= 2 * size; wanted++) {
-          var unused = serializer.valueArraySearch(node, key(earlier));
+          var _ = serializer.valueArraySearch(node, key(earlier));
           assertThat(serializer.valueArraySearch(node, key(wanted)))
               .as("%d after %d, among %d keys", wanted, earlier, size)
               .isEqualTo(Arrays.binarySearch(odd, key(wanted), Arrays::compareUnsigned));

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.state.offheap;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -42,7 +43,7 @@ final class KeyIndexTest {
               i % 3 == 0 ? expected.firstKey() : expected.ceilingKey(key(random.nextInt(i), 0));
           if (removed != null) {
             assertThat(index.remove(removed.bytes()))
-                .isEqualTo(OptionalInt.of(expected.remove(removed)));
+                .isEqualTo(OptionalInt.of(requireNonNull(expected.remove(removed))));
             assertThat(index.get(removed.bytes())).isEmpty();
           }
         }

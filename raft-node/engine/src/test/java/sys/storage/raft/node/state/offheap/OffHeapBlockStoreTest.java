@@ -1,5 +1,6 @@
 package sys.storage.raft.node.state.offheap;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -40,9 +41,9 @@ final class OffHeapBlockStoreTest {
           blocks.set(number, bytes, bytes.length);
           live += bytes.length - expected.put(number, bytes).length;
         } else {
-          int number = numbers.remove(random.nextInt(numbers.size()));
+          int number = numbers.remove(/* index */ random.nextInt(numbers.size()));
           blocks.remove(number);
-          live -= expected.remove(number).length + 8;
+          live -= requireNonNull(expected.remove(number)).length + 8;
         }
         assertThat(blocks.memoryBytes())
             .isBetween(live, live * 3 / 2 + 8 * SEGMENT_BYTES + 3 * PAGE_OF_NUMBERS_BYTES);

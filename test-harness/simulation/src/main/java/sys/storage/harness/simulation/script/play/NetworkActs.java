@@ -24,7 +24,7 @@ final class NetworkActs {
       case NetworkStep.Heal() -> network.heal();
       case NetworkStep.Partition(List<List<String>> groups) -> {
         for (List<String> one : groups) {
-          groups.stream().filter(other -> other != one).forEach(other -> cut(one, other));
+          groups.stream().filter(other -> !other.equals(one)).forEach(other -> cut(one, other));
         }
       }
       case NetworkStep.Isolate(String node) -> {
