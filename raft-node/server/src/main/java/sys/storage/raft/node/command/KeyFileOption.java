@@ -17,7 +17,7 @@ import sys.storage.raft.node.snapshot.ProgressListener;
 /** Lets {@code restore} and {@code export} read an encrypted backup. */
 final class KeyFileOption {
 
-  private static final int PART_BYTES = 1 << 20;
+  private static final int PART_BYTES = 64 << 10;
 
   @Option(
       names = "--key-file",
