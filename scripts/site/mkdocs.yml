@@ -58,6 +58,7 @@ nav:
       - docs/repair/usage-and-undo.md
       - docs/repair/lost-member.md
       - docs/repair/lost-majority.md
+      - docs/repair/switch.md
   - Reference:
       - docs/reference/api.md
       - docs/reference/conditions.md

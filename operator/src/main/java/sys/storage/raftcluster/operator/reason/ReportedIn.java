@@ -69,7 +69,7 @@ public enum ReportedIn {
           + " condition is `False`."),
   SWITCHABLE(
       "Switchable",
-      "This condition is present while the primary is an etcd. It gives the result of [the check before a switch](../use/moving-from-etcd.md#what-the-check-finds), which the leader repeats every 30 s."),
+      "This condition is present while the primary is an etcd. It gives the result of [the check before a switch](../repair/switch.md#what-the-check-finds), which the leader repeats every 30 s."),
   PROMOTED(
       "Promoted",
       "To wait for a change of role, run `kubectl wait raftcluster/demo"

@@ -117,7 +117,7 @@ public enum StandbyReason implements Reason {
       ReportedIn.DEGRADED),
   SWITCH_ABANDONED(
       "SwitchAbandoned",
-      "A warning that the cluster was deleted during a switch, which it could not [undo](../use/moving-from-etcd.md#undo-or-force-a-switch).",
+      "A warning that the cluster was deleted during a switch, which it could not [undo](../repair/switch.md#undo-or-force-a-switch).",
       ReportedIn.EVENTS),
   LOSSLESS(
       "Lossless",
