@@ -57,6 +57,20 @@ class SuiteSelectionTest {
   }
 
   @Test
+  void aMachineWithAllEquipmentCanRunEverySuite() throws Exception {
+    String table =
+        run(
+            1,
+            """
+            mkdir -p target/bin
+            for program in go cargo docker patroni prometheus minio azurite-blob age; do ln -s /bin/true target/bin/$program; done
+            export PATH=$PWD/target/bin:$PATH CONFORMANCE_DATA=x ETCD_BIN=x E2E_KUBECONFIG=x KUBE_UP=x ARM64_JAVA_HOME=x
+            bin/test-release --dry-run""");
+
+    assertThat(table).contains("test-stores", "to run").doesNotContain("needs");
+  }
+
+  @Test
   void aChangeOfTheOperatorLeavesOutTheSuitesOfTheStore() throws Exception {
     assertThat(selectedBy("operator/src/main/java/Planner.java"))
         .contains("test-planner", "test-edits", "simulate", "mutants", "test-slow", "e2e")
