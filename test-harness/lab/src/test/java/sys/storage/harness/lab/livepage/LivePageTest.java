@@ -53,6 +53,7 @@ class LivePageTest {
       assertThat(browser.element(LEFT + ".outcome").getText())
           .contains("read b from member 1", "read c from member 2");
       assertResultsAreInView(browser);
+      browser.keepScreenshot("live-read"); // The README's picture.
 
       next(browser, "Heal the network");
       ready(browser, "Repeat the tour");
