@@ -58,8 +58,9 @@ public final class InitialSnapshotInstaller {
   }
 
   /**
-   * As {@link #adopt}, but uses up a file on the same volume instead of copying it.
+   * Durably moves a snapshot into place from a file on the same volume, which saves a copy.
    *
+   * @param bytes the length of the snapshot, which is at the start of the file
    * @param origin names the file in messages
    */
   public Adopted consume(Path file, long bytes, Path origin) throws IOException {
