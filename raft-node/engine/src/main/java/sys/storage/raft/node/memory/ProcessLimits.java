@@ -7,7 +7,7 @@ import java.lang.management.ManagementFactory;
 /**
  * The resources that a {@link MemoryAccount} divides.
  *
- * @param heapBytes the JVM's {@code -Xmx}
+ * @param heapBytes the heap that the limits divide; see {@link #dividedHeap}
  * @param directBytes the JVM's {@code -XX:MaxDirectMemorySize}
  * @param spoolBytes the total size of the temporary files
  */
@@ -15,6 +15,9 @@ public record ProcessLimits(
     long heapBytes, long directBytes, long spoolBytes, long fileDescriptors) {
 
   private static final long SPOOL_BYTES = 1L << 30;
+
+  /** What classes, metrics and the recent log entries take, whatever the size of the heap. */
+  private static final long PROGRAM_BYTES = 24 << 20;
 
   /** Sockets, TLS and log files may use one part in this many of the direct memory. */
   private static final int IO_PART = 16;
@@ -45,7 +48,15 @@ public record ProcessLimits(
             ? system.getMaxFileDescriptorCount()
             : Integer.MAX_VALUE;
     // Without the option, the JVM allows as much direct memory as heap.
-    return new ProcessLimits(heap, direct > 0 ? direct : heap, SPOOL_BYTES, files);
+    return new ProcessLimits(dividedHeap(heap), direct > 0 ? direct : heap, SPOOL_BYTES, files);
+  }
+
+  /**
+   * The limits suit the default heap, of which the program takes a tenth. In a smaller heap its
+   * part is larger, so clients must get less, or their leaks together would end the member.
+   */
+  static long dividedHeap(long heapBytes) {
+    return Math.clamp((heapBytes - PROGRAM_BYTES) * 9 / 8, heapBytes / 2, heapBytes);
   }
 
   /** Returns the direct memory for keys, values and their history. */

@@ -38,7 +38,7 @@ public final class NodeProcess {
     return current.admin();
   }
 
-  BackgroundProcess process() {
+  public BackgroundProcess process() {
     return current.process();
   }
 
@@ -46,10 +46,10 @@ public final class NodeProcess {
     return process().handle().info().totalCpuDuration().orElseThrow();
   }
 
-  /** Returns the size of the objects that survive a full collection. */
-  public long liveHeapBytes() throws IOException {
+  /** Returns the size of a JVM's objects that survive a full collection. */
+  public static long liveHeapBytes(BackgroundProcess jvm) throws IOException {
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-    String pid = Long.toString(process().handle().pid());
+    String pid = Long.toString(jvm.pid());
     try (var histogram =
         new ProcessBuilder(jcmd, pid, "GC.class_histogram").start().inputReader()) {
       String total =

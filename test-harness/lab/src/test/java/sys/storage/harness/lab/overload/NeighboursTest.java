@@ -23,6 +23,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.lab.laboratory.LabHome;
 import sys.storage.harness.lab.laboratory.LocalMembers;
+import sys.storage.harness.lab.nodes.NodeProcess;
 import sys.storage.harness.patience.FreePorts;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.stream.StreamReply;
@@ -55,6 +56,9 @@ import sys.storage.raft.node.inspection.UsageReport;
 final class NeighboursTest {
   private static final String QUIET = "quiet";
   private static final Pattern HOLDING = Pattern.compile("holds (\\d+) of the (\\d+) ");
+
+  /** Of a heap of 64 MiB, objects can fill 53. Requests and responses need the difference. */
+  private static final long MOST_LIVE_BYTES = 45 << 20;
 
   private final int metricsPort = FreePorts.next();
 
@@ -118,6 +122,9 @@ final class NeighboursTest {
         }
       }
       assertIsNamed(member, limit, leak);
+      assertThat(NodeProcess.liveHeapBytes(member.process()))
+          .as("the live heap")
+          .isLessThan(MOST_LIVE_BYTES);
     }
     await("the room that the leak has held")
         .atMost(Cluster.LIMIT)

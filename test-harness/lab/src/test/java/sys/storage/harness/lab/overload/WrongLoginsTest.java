@@ -72,7 +72,7 @@ final class WrongLoginsTest {
             timer.scheduleAtFixedRate(
                 () -> failToLogIn(cluster, requests), 0, INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
         logInRepeatedly(cluster, WARM_UP, limit);
-        long heap = member.liveHeapBytes();
+        long heap = NodeProcess.liveHeapBytes(member.process());
         Duration cpu = member.cpuTime();
         long before = sent.get();
 
@@ -80,7 +80,7 @@ final class WrongLoginsTest {
 
         long failed = sent.get() - before;
         Duration used = member.cpuTime().minus(cpu);
-        long growth = member.liveHeapBytes() - heap;
+        long growth = NodeProcess.liveHeapBytes(member.process()) - heap;
         System.out.printf(
             "wrong logins: %d with %d ms of CPU time; live heap %d KiB, then %+d KiB; slowest first logins in ms: %s%n",
             failed, used.toMillis(), heap >> 10, growth >> 10, slowestMillis);
