@@ -42,6 +42,7 @@ final class CapacityCheck {
   }
 
   private final Map<Resource, Allowance> allowances = new ConcurrentHashMap<>();
+  private final AtomicLong refusedByMemory = new AtomicLong();
   private volatile SizeLimit sizeLimit = SizeLimit.NONE;
 
   private volatile BooleanSupplier outdated = () -> false;
@@ -72,6 +73,11 @@ final class CapacityCheck {
         allowances.put(
             resource, new Allowance(new AtomicLong(bytes), why, refusal, new AtomicBoolean()));
     return before != null && before.refused.get();
+  }
+
+  /** Returns the size of the largest command that memory has refused since the last call, or 0. */
+  long takeRefusedByMemory() {
+    return refusedByMemory.getAndSet(0);
   }
 
   /** Bytes that a resource can still take; NaN before the first measurement. */
@@ -108,6 +114,9 @@ final class CapacityCheck {
       Allowance allowance = measured.getValue();
       if (allowance.bytes.addAndGet(-command.length) < 0 && writesValues(command)) {
         allowance.refused.set(true);
+        if (measured.getKey() == Resource.MEMORY) {
+          refusedByMemory.accumulateAndGet(command.length, Math::max);
+        }
         return Optional.of(new NodeBusyException(allowance.why, allowance.refusal.get()));
       }
     }

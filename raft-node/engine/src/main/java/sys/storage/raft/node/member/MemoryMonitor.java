@@ -16,11 +16,20 @@ final class MemoryMonitor {
 
   private static final Logger log = LoggerFactory.getLogger(MemoryMonitor.class);
 
+  /** A write above one part in this many of the capacity is too large to show a full store. */
+  private static final int OVERSIZED_PART = 4;
+
   private final String member;
   private final StateMachine state;
   private final CapacityCheck capacity;
   private final long most;
   private boolean full;
+
+  /**
+   * The size of a refused write that still does not fit. Large values never fill the last bytes, so
+   * without it, their clients would be refused while the status reported nothing.
+   */
+  private long wantedBytes;
 
   /**
    * @param most bytes that the state may take
@@ -34,9 +43,13 @@ final class MemoryMonitor {
 
   void look() {
     state.reclaimMemory();
-    long left = MemoryLimit.fullAt(most) - state.memoryBytes();
-    capacity.measured(CapacityCheck.Resource.MEMORY, Math.max(0, left), Why.FULL, this::refusal);
-    boolean nowFull = left <= 0;
+    long fullAt = MemoryLimit.fullAt(most);
+    long left = fullAt - state.memoryBytes();
+    long refused = capacity.takeRefusedByMemory();
+    long wanted = Math.max(wantedBytes, refused > fullAt / OVERSIZED_PART ? 0 : refused);
+    boolean nowFull = left <= 0 || left < wanted;
+    wantedBytes = nowFull ? wanted : 0;
+    capacity.measured(CapacityCheck.Resource.MEMORY, nowFull ? 0 : left, Why.FULL, this::refusal);
     if (nowFull != full) {
       full = nowFull;
       log.warn(

@@ -1,0 +1,81 @@
+package sys.storage.raft.node.member;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.command.Command;
+import sys.storage.raft.node.state.command.CommandCodec;
+import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.Operation;
+import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.history.HistoryLimits;
+
+final class MemoryMonitorTest {
+
+  @AutoClose private final KeyValueState state = new KeyValueState(HistoryLimits.DEFAULTS);
+  private final CapacityCheck capacity = new CapacityCheck();
+
+  @ParameterizedTest
+  @ValueSource(ints = {3_000, 20_000, 100_000, 333_333, 512 << 10, 700_000, 1 << 20})
+  void aMemberThatRefusesAValueSaysThatItIsFull(int valueBytes) {
+    var monitor = new MemoryMonitor("m", state, capacity, 40 << 20);
+    int stored = 0;
+    do {
+      monitor.look();
+    } while (write(put(stored++, valueBytes)));
+
+    for (int look = 0; look < 2; look++) {
+      monitor.look();
+      assertThat(capacity.full()).isPresent();
+    }
+  }
+
+  @Test
+  void aRefusalIsForgottenOnceItsValueWouldFit() {
+    var monitor = new MemoryMonitor("m", state, capacity, 40 << 20);
+    monitor.look();
+    byte[] put = put(0, 1 << 20);
+    while (capacity.refusal(put).isEmpty()) {
+      // These use up the room of one measurement, as overwrites would, and store nothing.
+    }
+
+    monitor.look();
+
+    assertThat(capacity.full()).isEmpty();
+  }
+
+  @Test
+  void aValueThatATinyStoreCanNeverTakeDoesNotLockOutSmallerOnes() {
+    var monitor = new MemoryMonitor("m", state, capacity, 18 << 20);
+    monitor.look();
+    var large = new Operation.Put(Key.of(new byte[] {1}), Value.of(new byte[1 << 20]));
+    var batch = new Command(Optional.empty(), List.of(), List.of(large, large, large, large));
+    assertThat(write(CommandCodec.encode(batch))).isFalse();
+
+    monitor.look();
+
+    assertThat(write(put(0, 10))).isTrue();
+  }
+
+  private static byte[] put(int number, int valueBytes) {
+    Key key = Key.of(("k" + number).getBytes(UTF_8));
+    return CommandCodec.encode(Command.of(new Operation.Put(key, Value.of(new byte[valueBytes]))));
+  }
+
+  private boolean write(byte[] command) {
+    boolean admitted = capacity.refusal(command).isEmpty();
+    if (admitted) {
+      long index = state.appliedIndex() + 1;
+      var _ = state.apply(List.of(Entry.create(index, 1, index, Entry.Kind.COMMAND, command)));
+    }
+    return admitted;
+  }
+}
