@@ -137,7 +137,10 @@ final class Admission {
         List.of("deletionTimestamp", "deletionGracePeriodSeconds", "selfLink", "generation"));
     String prefix = Json.text(metadata, "generateName");
     if (Meta.name(object).isEmpty() && !prefix.isEmpty()) {
-      metadata.put("name", prefix + suffix());
+      // Like Kubernetes, draw again if the name is taken.
+      do {
+        metadata.put("name", prefix + suffix());
+      } while (store.get(type.key(namespace, Meta.name(object))).isPresent());
     }
     if (type.namespaced()) {
       metadata.put("namespace", namespace);
