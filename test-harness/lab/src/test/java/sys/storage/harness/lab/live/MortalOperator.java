@@ -184,6 +184,7 @@ final class MortalOperator implements AutoCloseable {
       String uri = request.uri().toString();
       if (stuck && uri.contains("watch=true")) {
         builder.uri(URI.create(uri.replaceAll("labelSelector=[^&]*&?", "") + "&labelSelector=no"));
+        calls.get().watchIsStuck();
       }
     }
 

@@ -17,6 +17,7 @@ final class OperatorCalls {
   private final Optional<CallFault> callFault;
   private final List<String> made = new ArrayList<>();
   private int conflicts;
+  private int stuckWatches;
 
   /**
    * @param callFault how they go wrong
@@ -42,6 +43,14 @@ final class OperatorCalls {
   /** How many writes were refused because the object was another one by now. */
   synchronized int conflicts() {
     return conflicts;
+  }
+
+  synchronized void watchIsStuck() {
+    stuckWatches++;
+  }
+
+  synchronized int stuckWatches() {
+    return stuckWatches;
   }
 
   /** What was called, each once, in the order of the first times. */

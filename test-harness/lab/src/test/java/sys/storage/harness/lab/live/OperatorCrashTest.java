@@ -143,6 +143,10 @@ class OperatorCrashTest {
     assertThat(operators.conflicts())
         .as("writes that were refused")
         .isGreaterThanOrEqualTo(conflicts(change));
+    // Stuck watches need not cause a conflict, because the operator reads afresh before it writes.
+    assertThat(operators.stuckWatches() > 0)
+        .as("the watches were stuck")
+        .isEqualTo(change.callFault().equals(Optional.of(CallFault.STUCK_WATCHES)));
     List<Appended> all = logs.getFirst().configurations();
     List<Appended> appended = all.subList(before, all.size());
     assertThat(appended).extracting(Appended::text).isEqualTo(story.configurations(appended));
@@ -218,13 +222,9 @@ class OperatorCrashTest {
 
   /** How many writes at least are refused because the object is another one by now. */
   private int conflicts(Change change) {
-    if (change.callFault().equals(Optional.of(CallFault.CONFLICT))) {
-      return (int) operators.calls().stream().filter(call -> call.startsWith("PATCH")).count();
-    }
-    boolean stale =
-        change.callFault().equals(Optional.of(CallFault.STUCK_WATCHES))
-            && change.story() != Story.REPLACE; // which does not write the StatefulSet
-    return stale ? 1 : 0;
+    return change.callFault().equals(Optional.of(CallFault.CONFLICT))
+        ? (int) operators.calls().stream().filter(call -> call.startsWith("PATCH")).count()
+        : 0;
   }
 
   /** Which pods there have been. */

@@ -52,6 +52,11 @@ final class OperatorSuccession implements AutoCloseable {
     return calls.conflicts();
   }
 
+  /** How many watches that show nothing were opened during the change. */
+  int stuckWatches() {
+    return calls.stuckWatches();
+  }
+
   /**
    * Starts another operator when the last one has died, or was refused because its watches are
    * stuck; those of the next one are, too, but it begins with what is there then.
