@@ -1,7 +1,6 @@
 package sys.storage.harness.lab.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static sys.storage.harness.patience.Eventually.await;
 
 import io.fabric8.kubernetes.api.model.LimitRangeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -13,7 +12,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -55,11 +53,7 @@ class LimitRangeTest {
     TestCluster test = clusters.create("limited", 1);
 
     assertThat(fill(test, "first-")).as("values stored").isBetween(100, 180);
-    // Between two measurements a member estimates, and may refuse a value or two too early.
-    await("the status says Full")
-        .atMost(Duration.ofMinutes(2))
-        .pollInterval(Duration.ofSeconds(1))
-        .until(() -> fill(test, UUID.randomUUID() + "-") == 0 && test.reports("Degraded", "Full"));
+    test.awaitThat("the status says Full", () -> test.reports("Degraded", "Full"));
     assertLimitedAndNeverKilled(test);
 
     Pod first = test.member(MEMBER).pod();

@@ -143,7 +143,6 @@ class OperatorCrashTest {
     assertThat(operators.conflicts())
         .as("writes that were refused")
         .isGreaterThanOrEqualTo(conflicts(change));
-    // Stuck watches need not cause a conflict, because the operator reads afresh before it writes.
     assertThat(operators.stuckWatches() > 0)
         .as("the watches were stuck")
         .isEqualTo(change.callFault().equals(Optional.of(CallFault.STUCK_WATCHES)));
@@ -222,9 +221,13 @@ class OperatorCrashTest {
 
   /** How many writes at least are refused because the object is another one by now. */
   private int conflicts(Change change) {
-    return change.callFault().equals(Optional.of(CallFault.CONFLICT))
-        ? (int) operators.calls().stream().filter(call -> call.startsWith("PATCH")).count()
-        : 0;
+    if (change.callFault().equals(Optional.of(CallFault.CONFLICT))) {
+      return (int) operators.calls().stream().filter(call -> call.startsWith("PATCH")).count();
+    }
+    boolean stale =
+        change.callFault().equals(Optional.of(CallFault.STUCK_WATCHES))
+            && change.story() != Story.REPLACE; // which does not write the StatefulSet
+    return stale ? 1 : 0;
   }
 
   /** Which pods there have been. */
