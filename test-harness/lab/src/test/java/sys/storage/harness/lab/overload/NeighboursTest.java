@@ -57,7 +57,7 @@ final class NeighboursTest {
   private static final String QUIET = "quiet";
   private static final Pattern HOLDING = Pattern.compile("holds (\\d+) of the (\\d+) ");
 
-  /** Of a heap of 64 MiB, objects can fill 53. Requests and responses need the difference. */
+  /** Leaks must leave 8 MiB for requests, and objects can fill only 53 MiB of a 64 MiB heap. */
   private static final long MOST_LIVE_BYTES = 45 << 20;
 
   private final int metricsPort = FreePorts.next();
