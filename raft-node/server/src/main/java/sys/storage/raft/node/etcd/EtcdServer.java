@@ -140,13 +140,7 @@ final class EtcdServer extends Server implements Drainable {
             .childOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), KEEPALIVE_SECONDS)
             .childOption(
                 NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), KEEPALIVE_SECONDS)
-            .childHandler(
-                new ChannelInitializer<SocketChannel>() {
-                  @Override
-                  protected void initChannel(SocketChannel connection) {
-                    accept(connection);
-                  }
-                })
+            .childHandler(connectionInitializer())
             .bind(address)
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
@@ -159,8 +153,20 @@ final class EtcdServer extends Server implements Drainable {
     return this;
   }
 
-  /** Serves a new connection. Call this on the event loop. */
-  void accept(SocketChannel connection) {
+  /**
+   * Returns the handler that makes this server serve a connection. Add it before the connection is
+   * registered, because Netty discards what it reads while a connection has no handler.
+   */
+  ChannelInitializer<SocketChannel> connectionInitializer() {
+    return new ChannelInitializer<>() {
+      @Override
+      protected void initChannel(SocketChannel connection) {
+        accept(connection);
+      }
+    };
+  }
+
+  private void accept(SocketChannel connection) {
     InetSocketAddress remote = connection.remoteAddress();
     Optional<ClientQuota.Slot> slot =
         remote == null || shutDown ? Optional.empty() : quota.accept(remote.getAddress());

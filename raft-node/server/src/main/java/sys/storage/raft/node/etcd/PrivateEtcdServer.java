@@ -76,10 +76,8 @@ public final class PrivateEtcdServer implements AutoCloseable {
       }
       // Netty's HTTP/2 takes a connection without such a parent for a client's.
       var connection = new NioSocketChannel(new NioServerSocketChannel(listener), accepted);
-      var _ =
-          loop.register(connection)
-              .addListener(_ -> server.accept(connection))
-              .awaitUninterruptibly();
+      connection.pipeline().addLast(server.connectionInitializer());
+      var _ = loop.register(connection).awaitUninterruptibly();
       return client;
     } catch (IOException e) {
       client.close();

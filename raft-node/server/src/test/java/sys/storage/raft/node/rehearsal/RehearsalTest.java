@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.etcd.api.KVGrpc;
 import sys.storage.raft.etcd.api.PutRequest;
+import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.etcd.PrivateEtcdServer;
 import sys.storage.raft.node.scratch.ScratchStore;
@@ -28,6 +29,21 @@ class RehearsalTest {
   @Test
   void everyWriteOfTheRehearsalReachesItsWatch() throws Exception {
     assertThat(Rehearsal.run()).isEqualTo(Rehearsal.ROUNDS);
+  }
+
+  /** The first bytes race with the setup of a connection, so one connection would prove little. */
+  @Test
+  void thePrivateServerAnswersTheFirstRequestOfEveryConnection() throws Exception {
+    var read = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
+    try (var scratch = new ScratchStore()) {
+      scratch.start();
+      for (int connection = 0; connection < 300; connection++) {
+        try (var server = new PrivateEtcdServer(scratch.state(), scratch.store());
+            var client = new SerialGrpcClient(server.connect(), Duration.ofMinutes(1))) {
+          assertThat(client.call(KVGrpc.getRangeMethod(), read).hasHeader()).isTrue();
+        }
+      }
+    }
   }
 
   @Test
