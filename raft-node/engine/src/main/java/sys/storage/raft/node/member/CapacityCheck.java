@@ -43,6 +43,7 @@ final class CapacityCheck {
 
   private final Map<Resource, Allowance> allowances = new ConcurrentHashMap<>();
   private final AtomicLong refusedByMemory = new AtomicLong();
+  private volatile long oversizedBytes = Long.MAX_VALUE;
   private volatile SizeLimit sizeLimit = SizeLimit.NONE;
 
   private volatile BooleanSupplier outdated = () -> false;
@@ -73,6 +74,11 @@ final class CapacityCheck {
         allowances.put(
             resource, new Allowance(new AtomicLong(bytes), why, refusal, new AtomicBoolean()));
     return before != null && before.refused.get();
+  }
+
+  /** Leaves larger commands out of {@link #takeRefusedByMemory}, where they would hide others. */
+  void ignoreRefusalsAbove(long bytes) {
+    oversizedBytes = bytes;
   }
 
   /** Returns the size of the largest command that memory has refused since the last call, or 0. */
@@ -114,7 +120,7 @@ final class CapacityCheck {
       Allowance allowance = measured.getValue();
       if (allowance.bytes.addAndGet(-command.length) < 0 && writesValues(command)) {
         allowance.refused.set(true);
-        if (measured.getKey() == Resource.MEMORY) {
+        if (measured.getKey() == Resource.MEMORY && command.length <= oversizedBytes) {
           refusedByMemory.accumulateAndGet(command.length, Math::max);
         }
         return Optional.of(new NodeBusyException(allowance.why, allowance.refusal.get()));

@@ -39,14 +39,13 @@ final class MemoryMonitor {
     this.state = state;
     this.capacity = capacity;
     this.most = most;
+    capacity.ignoreRefusalsAbove(MemoryLimit.fullAt(most) / OVERSIZED_PART);
   }
 
   void look() {
     state.reclaimMemory();
-    long fullAt = MemoryLimit.fullAt(most);
-    long left = fullAt - state.memoryBytes();
-    long refused = capacity.takeRefusedByMemory();
-    long wanted = Math.max(wantedBytes, refused > fullAt / OVERSIZED_PART ? 0 : refused);
+    long left = MemoryLimit.fullAt(most) - state.memoryBytes();
+    long wanted = Math.max(wantedBytes, capacity.takeRefusedByMemory());
     boolean nowFull = left <= 0 || left < wanted;
     wantedBytes = nowFull ? wanted : 0;
     capacity.measured(CapacityCheck.Resource.MEMORY, nowFull ? 0 : left, Why.FULL, this::refusal);

@@ -56,13 +56,31 @@ final class MemoryMonitorTest {
   void aValueThatATinyStoreCanNeverTakeDoesNotLockOutSmallerOnes() {
     var monitor = new MemoryMonitor("m", state, capacity, 18 << 20);
     monitor.look();
-    var large = new Operation.Put(Key.of(new byte[] {1}), Value.of(new byte[1 << 20]));
-    var batch = new Command(Optional.empty(), List.of(), List.of(large, large, large, large));
-    assertThat(write(CommandCodec.encode(batch))).isFalse();
+    assertThat(write(fourMebibytes())).isFalse();
 
     monitor.look();
 
     assertThat(write(put(0, 10))).isTrue();
+  }
+
+  @Test
+  void anOversizedWriteDoesNotHideThatTheStoreIsFull() {
+    var monitor = new MemoryMonitor("m", state, capacity, 24 << 20);
+    int stored = 0;
+    do {
+      monitor.look();
+    } while (write(put(stored++, 1 << 20)));
+    assertThat(write(fourMebibytes())).isFalse();
+
+    monitor.look();
+
+    assertThat(capacity.full()).isPresent();
+  }
+
+  private static byte[] fourMebibytes() {
+    var large = new Operation.Put(Key.of(new byte[] {1}), Value.of(new byte[1 << 20]));
+    return CommandCodec.encode(
+        new Command(Optional.empty(), List.of(), List.of(large, large, large, large)));
   }
 
   private static byte[] put(int number, int valueBytes) {
