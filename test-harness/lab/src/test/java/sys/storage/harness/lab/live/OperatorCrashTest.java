@@ -221,13 +221,9 @@ class OperatorCrashTest {
 
   /** How many writes at least are refused because the object is another one by now. */
   private int conflicts(Change change) {
-    if (change.callFault().equals(Optional.of(CallFault.CONFLICT))) {
-      return (int) operators.calls().stream().filter(call -> call.startsWith("PATCH")).count();
-    }
-    boolean stale =
-        change.callFault().equals(Optional.of(CallFault.STUCK_WATCHES))
-            && change.story() != Story.REPLACE; // which does not write the StatefulSet
-    return stale ? 1 : 0;
+    return change.callFault().equals(Optional.of(CallFault.CONFLICT))
+        ? (int) operators.calls().stream().filter(call -> call.startsWith("PATCH")).count()
+        : 0;
   }
 
   /** Which pods there have been. */

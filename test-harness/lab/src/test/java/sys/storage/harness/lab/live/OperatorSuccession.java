@@ -20,9 +20,6 @@ final class OperatorSuccession implements AutoCloseable {
   private MortalOperator current;
   private long epoch;
 
-  /** How many writes had been refused when the present one began. */
-  private int conflictsBefore;
-
   /**
    * @param server a configuration of its own for each
    * @param others what somebody else uses of the same API server
@@ -58,18 +55,17 @@ final class OperatorSuccession implements AutoCloseable {
   }
 
   /**
-   * Starts another operator when the last one has died, or was refused because its watches are
-   * stuck; those of the next one are, too, but it begins with what is there then.
+   * Starts another operator if the last one has died. An operator whose watches are stuck gets no
+   * successor, because it must read what it needs from the API server.
    */
   void succeed() {
-    if (current.isDead() || (current.isStuck() && conflicts() > conflictsBefore)) {
+    if (current.isDead()) {
       replace(current.isStuck());
     }
   }
 
   private void replace(boolean stuck) {
     current.kill();
-    conflictsBefore = conflicts();
     burials.add(Thread.ofPlatform().start(current::close));
     current = next(stuck);
   }
