@@ -13,6 +13,7 @@ import java.util.Optional;
 import sys.storage.harness.lab.cluster.StepFailed;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.etcd.api.LimitedGrantRequest;
 import sys.storage.raft.node.export.LogAnswer;
 import sys.storage.raft.node.export.LogMark;
 import sys.storage.raft.node.export.LogPage;
@@ -103,7 +104,9 @@ final class CommittedLog {
       throw new StepFailed("entry %d is no request of the etcd API".formatted(command.index()));
     }
     try {
-      return EtcdCommand.decode(command.payload());
+      MessageLite request = EtcdCommand.decode(command.payload());
+      // etcd's model knows no limit on leases, and the traffic stays far below it.
+      return request instanceof LimitedGrantRequest limited ? limited.getGrant() : request;
     } catch (EtcdFailure e) {
       throw new StepFailed("entry %d is malformed".formatted(command.index()));
     }

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.lab.cluster.StepFailed;
 import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.etcd.api.LeaseGrantRequest;
+import sys.storage.raft.etcd.api.LimitedGrantRequest;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.node.export.LogAnswer;
 import sys.storage.raft.node.export.LogMark;
@@ -46,6 +48,21 @@ class CommittedLogTest {
             "{\"index\":1,\"term\":1}",
             "{\"index\":2,\"term\":1,\"type\":\"PutRequest\",\"request\":\"CgFr\"}");
     assertThat(log.fork()).isEmpty();
+  }
+
+  @Test
+  void aGrantIsSavedAsItsClientSentIt(@TempDir Path directory) throws IOException {
+    var grant = LeaseGrantRequest.newBuilder().setTTL(60).setID(7);
+    var limited = LimitedGrantRequest.newBuilder().setGrant(grant).setMostLeases(100).build();
+    log.follow(
+        "a",
+        member(true, BLANK, command(EtcdCommand.encode(EtcdCommand.Kind.LIMITED_GRANT, limited))));
+
+    log.save(directory.resolve("log.jsonl"));
+
+    assertThat(Files.readAllLines(directory.resolve("log.jsonl")))
+        .endsWith(
+            "{\"index\":2,\"term\":1,\"type\":\"LeaseGrantRequest\",\"request\":\"CDwQBw==\"}");
   }
 
   @Test
