@@ -1,8 +1,11 @@
 package sys.storage.raft.node.member;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,8 +20,8 @@ import sys.storage.raft.node.state.lineage.StandbyCodec;
 
 /**
  * Decides whether the volume and the memory have space for a command. Each resource is measured
- * periodically. In between, the size of each command is subtracted from the space that was last
- * measured. Commands that write no value are always admitted, because deletions free space.
+ * periodically. In between, the size of each admitted command is subtracted from the space that was
+ * last measured. Commands that write no value are always admitted, because deletions free space.
  * Thread-safe.
  *
  * <p>The leader checks only its own volume. A follower whose volume fills up stops appending until
@@ -34,7 +37,20 @@ final class CapacityCheck {
 
   /** The result of a measurement, and whether it has caused a command to be refused. */
   private record Allowance(
-      AtomicLong bytes, Why why, Supplier<String> refusal, AtomicBoolean refused) {}
+      AtomicLong bytes, Why why, Supplier<String> refusal, AtomicBoolean refused) {
+
+    /** Subtracts the command's size, unless the command writes values and does not fit. */
+    boolean charge(byte[] command) {
+      long left;
+      do {
+        left = bytes.get();
+        if (left < command.length && writesValues(command)) {
+          return false;
+        }
+      } while (!bytes.compareAndSet(left, left - command.length));
+      return true;
+    }
+  }
 
   /** The size above which a command will not fit on the volume, however long its client waits. */
   record SizeLimit(long bytes, Supplier<String> refusal) {
@@ -100,8 +116,32 @@ final class CapacityCheck {
         .findFirst();
   }
 
-  /** Admits an encoded command, or returns the reason for refusing it. */
-  Optional<NodeBusyException> refusal(byte[] command) {
+  /**
+   * Proposes an encoded command if there is space for it. A command that is refused, here or later,
+   * gives its space back. Otherwise one client's refused writes would lock out the other clients.
+   *
+   * @return the result of the proposal; fails with {@link NodeBusyException} if there is no space
+   */
+  CompletableFuture<ProposalResult> admit(
+      byte[] command, Supplier<CompletableFuture<ProposalResult>> proposal) {
+    var charged = new ArrayList<Allowance>(2);
+    CompletableFuture<ProposalResult> result =
+        refusal(command, charged)
+            .map(CompletableFuture::<ProposalResult>failedFuture)
+            .orElseGet(proposal);
+    int size = command.length;
+    var _ =
+        result.whenComplete(
+            (outcome, failure) -> {
+              if (failure instanceof NodeBusyException
+                  || outcome instanceof ProposalResult.Refused) {
+                charged.forEach(allowance -> allowance.bytes.addAndGet(size));
+              }
+            });
+    return result;
+  }
+
+  private Optional<NodeBusyException> refusal(byte[] command, List<Allowance> charged) {
     if (outdated.getAsBoolean() && writesValues(command)) {
       return Optional.of(
           new NodeBusyException(Why.OVERLOADED, "the volume has just refused data: retry later"));
@@ -118,13 +158,16 @@ final class CapacityCheck {
         continue;
       }
       Allowance allowance = measured.getValue();
-      if (allowance.bytes.addAndGet(-command.length) < 0 && writesValues(command)) {
+      if (!allowance.charge(command)) {
         allowance.refused.set(true);
         if (measured.getKey() == Resource.MEMORY && command.length <= oversizedBytes) {
+          // No room is left for an ordinary write, so the member reports at once that it is full.
+          allowance.bytes.set(0);
           refusedByMemory.accumulateAndGet(command.length, Math::max);
         }
         return Optional.of(new NodeBusyException(allowance.why, allowance.refusal.get()));
       }
+      charged.add(allowance);
     }
     return Optional.empty();
   }

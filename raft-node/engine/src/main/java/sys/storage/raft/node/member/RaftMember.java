@@ -266,11 +266,10 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
    * @return fails with {@link NodeBusyException} when the command was not accepted
    */
   public CompletableFuture<ProposalResult> propose(byte[] payload) {
-    Optional<NodeBusyException> refusal =
-        admission.refusalOf(payload).or(() -> capacity.refusal(payload));
+    Optional<NodeBusyException> refusal = admission.refusalOf(payload);
     return refusal.isPresent()
         ? CompletableFuture.failedFuture(refusal.get())
-        : propose(Entry.Kind.COMMAND, payload, false);
+        : capacity.admit(payload, () -> propose(Entry.Kind.COMMAND, payload, false));
   }
 
   /**

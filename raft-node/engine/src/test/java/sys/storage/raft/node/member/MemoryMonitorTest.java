@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ final class MemoryMonitorTest {
       monitor.look();
     } while (write(put(stored++, valueBytes)));
 
+    assertThat(capacity.full()).as("before the next measurement").isPresent();
     for (int look = 0; look < 2; look++) {
       monitor.look();
       assertThat(capacity.full()).isPresent();
@@ -43,7 +45,7 @@ final class MemoryMonitorTest {
     var monitor = new MemoryMonitor("m", state, capacity, 40 << 20);
     monitor.look();
     byte[] put = put(0, 1 << 20);
-    while (capacity.refusal(put).isEmpty()) {
+    while (admits(put)) {
       // These use up the room of one measurement, as overwrites would, and store nothing.
     }
 
@@ -58,9 +60,10 @@ final class MemoryMonitorTest {
     monitor.look();
     assertThat(write(fourMebibytes())).isFalse();
 
+    assertThat(capacity.full()).isEmpty();
+    assertThat(write(put(0, 10))).as("before the next measurement").isTrue();
     monitor.look();
-
-    assertThat(write(put(0, 10))).isTrue();
+    assertThat(write(put(1, 10))).as("after it").isTrue();
   }
 
   @Test
@@ -88,8 +91,12 @@ final class MemoryMonitorTest {
     return CommandCodec.encode(Command.of(new Operation.Put(key, Value.of(new byte[valueBytes]))));
   }
 
+  private boolean admits(byte[] command) {
+    return !capacity.admit(command, CompletableFuture::new).isCompletedExceptionally();
+  }
+
   private boolean write(byte[] command) {
-    boolean admitted = capacity.refusal(command).isEmpty();
+    boolean admitted = admits(command);
     if (admitted) {
       long index = state.appliedIndex() + 1;
       var _ = state.apply(List.of(Entry.create(index, 1, index, Entry.Kind.COMMAND, command)));
