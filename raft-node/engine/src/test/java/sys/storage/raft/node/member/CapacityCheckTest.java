@@ -67,8 +67,8 @@ class CapacityCheckTest {
         }
 
         assertThat(refusal(put).isEmpty()).isEqualTo(fits);
-        assertThat(capacity.left(Resource.VOLUME)).isEqualTo(volume);
-        assertThat(capacity.left(Resource.MEMORY)).isEqualTo(memory);
+        assertThat(capacity.left(Resource.VOLUME)).isEqualTo((double) volume);
+        assertThat(capacity.left(Resource.MEMORY)).isEqualTo((double) memory);
         assertThat(capacity.full().isPresent()).isEqualTo(memory == 0);
       }
     }
