@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import sys.storage.raft.node.member.RetryableRefusal.Why;
 import sys.storage.raft.node.state.command.CommandCodec;
@@ -59,6 +60,8 @@ final class CapacityCheck {
 
   private final Map<Resource, Allowance> allowances = new ConcurrentHashMap<>();
   private final AtomicLong refusedByMemory = new AtomicLong();
+  private final AtomicLong unansweredBytes = new AtomicLong();
+  private volatile LongSupplier memoryLeft = () -> 0;
   private volatile long oversizedBytes = Long.MAX_VALUE;
   private volatile SizeLimit sizeLimit = SizeLimit.NONE;
 
@@ -70,6 +73,16 @@ final class CapacityCheck {
    */
   void distrustWhen(BooleanSupplier outdated) {
     this.outdated = outdated;
+  }
+
+  /**
+   * Lets a write that seems not to fit ask for the free memory again. The sizes of the admitted
+   * commands overstate its use, because overwrites free memory, and it is allocated in segments.
+   *
+   * @param memoryLeft must not block
+   */
+  void remeasureMemoryWith(LongSupplier memoryLeft) {
+    this.memoryLeft = memoryLeft;
   }
 
   /** Refuses larger commands as {@link Why#FULL}, which tells their clients not to retry. */
@@ -124,21 +137,30 @@ final class CapacityCheck {
    */
   CompletableFuture<ProposalResult> admit(
       byte[] command, Supplier<CompletableFuture<ProposalResult>> proposal) {
+    int size = command.length;
+    unansweredBytes.addAndGet(size);
     var charged = new ArrayList<Allowance>(2);
     CompletableFuture<ProposalResult> result =
         refusal(command, charged)
             .map(CompletableFuture::<ProposalResult>failedFuture)
             .orElseGet(proposal);
-    int size = command.length;
+    // The client learns the result last, so that its next write finds the room counted correctly.
+    var answer = new CompletableFuture<ProposalResult>();
     var _ =
         result.whenComplete(
             (outcome, failure) -> {
+              unansweredBytes.addAndGet(-size);
               if (failure instanceof NodeBusyException
                   || outcome instanceof ProposalResult.Refused) {
                 charged.forEach(allowance -> allowance.bytes.addAndGet(size));
               }
+              if (failure == null) {
+                answer.complete(outcome);
+              } else {
+                answer.completeExceptionally(failure);
+              }
             });
-    return result;
+    return answer;
   }
 
   private Optional<NodeBusyException> refusal(byte[] command, List<Allowance> charged) {
@@ -153,14 +175,15 @@ final class CapacityCheck {
       return Optional.of(new NodeBusyException(Why.FULL, limit.refusal.get()));
     }
     for (Map.Entry<Resource, Allowance> measured : allowances.entrySet()) {
+      boolean memory = measured.getKey() == Resource.MEMORY;
       // A full standby must be able to replace its data with a smaller snapshot.
-      if (measured.getKey() == Resource.MEMORY && StandbyCodec.isSpooled(command)) {
+      if (memory && StandbyCodec.isSpooled(command)) {
         continue;
       }
       Allowance allowance = measured.getValue();
-      if (!allowance.charge(command)) {
+      if (!allowance.charge(command) && !(memory && chargeRemeasured(allowance))) {
         allowance.refused.set(true);
-        if (measured.getKey() == Resource.MEMORY && command.length <= oversizedBytes) {
+        if (memory && command.length <= oversizedBytes) {
           // No room is left for an ordinary write, so the member reports at once that it is full.
           allowance.bytes.set(0);
           refusedByMemory.accumulateAndGet(command.length, Math::max);
@@ -170,6 +193,18 @@ final class CapacityCheck {
       charged.add(allowance);
     }
     return Optional.empty();
+  }
+
+  /** Renews the allowance if the memory has room for all unanswered commands, the caller's too. */
+  private boolean chargeRemeasured(Allowance allowance) {
+    // In this order, a command that is applied meanwhile is counted twice and never missed.
+    long unanswered = unansweredBytes.get();
+    long left = memoryLeft.getAsLong() - unanswered;
+    if (left < 0 || refusedByMemory.get() > 0) {
+      return false;
+    }
+    allowance.bytes.set(left);
+    return true;
   }
 
   private static boolean writesValues(byte[] encoded) {

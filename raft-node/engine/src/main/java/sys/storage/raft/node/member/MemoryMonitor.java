@@ -23,7 +23,7 @@ final class MemoryMonitor {
   private final StateMachine state;
   private final CapacityCheck capacity;
   private final long most;
-  private boolean full;
+  private volatile boolean full;
 
   /**
    * The size of a refused write that still does not fit. Large values never fill the last bytes, so
@@ -40,23 +40,29 @@ final class MemoryMonitor {
     this.capacity = capacity;
     this.most = most;
     capacity.ignoreRefusalsAbove(MemoryLimit.fullAt(most) / OVERSIZED_PART);
+    capacity.remeasureMemoryWith(() -> full ? 0 : left());
   }
 
   void look() {
     state.reclaimMemory();
-    long left = MemoryLimit.fullAt(most) - state.memoryBytes();
+    long left = left();
     long wanted = Math.max(wantedBytes, capacity.takeRefusedByMemory());
     boolean nowFull = left <= 0 || left < wanted;
     wantedBytes = nowFull ? wanted : 0;
+    boolean changed = nowFull != full;
+    full = nowFull;
     capacity.measured(CapacityCheck.Resource.MEMORY, nowFull ? 0 : left, Why.FULL, this::refusal);
-    if (nowFull != full) {
-      full = nowFull;
+    if (changed) {
       log.warn(
           "{}",
           full
               ? refusal()
               : "the state of %s fits in memory again: writes are accepted".formatted(member));
     }
+  }
+
+  private long left() {
+    return MemoryLimit.fullAt(most) - state.memoryBytes();
   }
 
   private String refusal() {

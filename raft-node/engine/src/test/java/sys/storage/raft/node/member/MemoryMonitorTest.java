@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +22,7 @@ import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.Value;
 import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.settings.MemoryLimit;
 
 final class MemoryMonitorTest {
 
@@ -40,13 +45,58 @@ final class MemoryMonitorTest {
     }
   }
 
+  @RepeatedTest(30)
+  void aClientThatWaitsForEachWriteIsRefusedOnlyByAFullStore(RepetitionInfo repetition) {
+    var random = new SplittableRandom(repetition.getCurrentRepetition());
+    int valueBytes = random.nextBoolean() ? 512 << 10 : random.nextInt(50_000, 1 << 20);
+    int writesPerLook = random.nextInt(1, 40);
+    int writesPerKey = random.nextInt(1, 4);
+    var monitor = new MemoryMonitor("m", state, capacity, 40 << 20);
+    int written = 0;
+    do {
+      if (written % writesPerLook == 0) {
+        monitor.look();
+      }
+    } while (write(put(written++ / writesPerKey, valueBytes)));
+
+    monitor.look();
+
+    assertThat(capacity.full()).isPresent();
+  }
+
+  @Test
+  void writesThatAreNotAppliedYetCannotOverfillTheMemory() {
+    var monitor = new MemoryMonitor("m", state, capacity, 40 << 20);
+    monitor.look();
+    byte[] put = put(0, 1 << 20);
+    long room = (long) capacity.left(CapacityCheck.Resource.MEMORY);
+
+    long admitted = IntStream.range(0, 100).filter(_ -> admits(put)).count();
+
+    assertThat(admitted).isEqualTo(room / put.length);
+  }
+
+  @Test
+  void aFullStoreRefusesSmallerWritesToo() {
+    var monitor = new MemoryMonitor("m", state, capacity, 40 << 20);
+    monitor.look();
+    for (int key = 0; state.memoryBytes() < MemoryLimit.fullAt(40 << 20) - (3 << 20); key++) {
+      assertThat(write(put(key, 100_000))).isTrue();
+    }
+    assertThat(write(fourMebibytes())).isFalse();
+
+    assertThat(write(put(0, 10))).as("before the next measurement").isFalse();
+    monitor.look();
+    assertThat(write(put(0, 10))).as("after it").isFalse();
+  }
+
   @Test
   void aRefusalIsForgottenOnceItsValueWouldFit() {
     var monitor = new MemoryMonitor("m", state, capacity, 40 << 20);
     monitor.look();
     byte[] put = put(0, 1 << 20);
     while (admits(put)) {
-      // These use up the room of one measurement, as overwrites would, and store nothing.
+      // These use up the room, as concurrent overwrites would, and store nothing.
     }
 
     monitor.look();
@@ -96,10 +146,12 @@ final class MemoryMonitorTest {
   }
 
   private boolean write(byte[] command) {
-    boolean admitted = admits(command);
+    var result = new CompletableFuture<ProposalResult>();
+    boolean admitted = !capacity.admit(command, () -> result).isCompletedExceptionally();
     if (admitted) {
       long index = state.appliedIndex() + 1;
       var _ = state.apply(List.of(Entry.create(index, 1, index, Entry.Kind.COMMAND, command)));
+      result.complete(new ProposalResult.Applied(index, new byte[0]));
     }
     return admitted;
   }
