@@ -76,7 +76,7 @@ def main() -> int:
     parser.add_argument("tests", nargs="?", default=".", help="a regular expression for the names of the tests")
     pattern = parser.parse_args().tests
     if not shutil.which("go"):
-        parser.error("etcd's tests need Go 1.26 or later: https://go.dev/doc/install")
+        parser.error("etcd's tests need Go 1.27 or later: https://go.dev/doc/install")
     suite, accepted = EtcdTests(), accepted_differences()
     rows: list[tuple[Results, Results]] = []
     problems = []

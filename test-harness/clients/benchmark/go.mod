@@ -1,7 +1,8 @@
 // Pins the release of etcd's load generator that bin/lab bench workloads builds.
+// The published figures come from this release, so measure them again if you change it.
 module sys.storage/benchmark
 
-go 1.24
+go 1.27.0
 
 tool go.etcd.io/etcd/v3/tools/benchmark
 

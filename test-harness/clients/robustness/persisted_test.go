@@ -37,10 +37,10 @@ func TestTheModelReplaysTheLogInItsOrder(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, requests, 6)
 	require.Equal(t, []model.PersistedEvent{
-		{Event: model.Event{Type: model.PutOperation, Key: "a"}, Revision: 2, IsCreate: true},
-		{Event: model.Event{Type: model.PutOperation, Key: "b"}, Revision: 3, IsCreate: true},
-		{Event: model.Event{Type: model.DeleteOperation, Key: "b"}, Revision: 4},
-		{Event: model.Event{Type: model.DeleteOperation, Key: "a"}, Revision: 5},
+		{Type: model.PutOperation, Key: "a", Revision: 2, IsCreate: true},
+		{Type: model.PutOperation, Key: "b", Revision: 3, IsCreate: true},
+		{Type: model.DeleteOperation, Key: "b", Revision: 4},
+		{Type: model.DeleteOperation, Key: "a", Revision: 5},
 	}, model.NewReplay(requests).Events)
 }
 
