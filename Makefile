@@ -306,8 +306,8 @@ lint-scripts: ## check all shell scripts, also new ones; needs ShellCheck
 .PHONY: lint-clients
 lint-clients: ## check style and types of the Python, Go and JavaScript files
 	@python3 -m venv target/lint-clients
-	@target/lint-clients/bin/python -m pip -q --disable-pip-version-check install ruff==0.14.0 mypy==1.18.2
-	@target/lint-clients/bin/python -m ruff check --no-cache test-harness/clients scripts/site
+	@target/lint-clients/bin/python -m pip -q --disable-pip-version-check install ruff==0.17.8 mypy==2.5.0
+	@target/lint-clients/bin/python -m ruff check --no-cache --target-version py315 test-harness/clients scripts/site
 	@target/lint-clients/bin/python -m mypy --strict --cache-dir=target/lint-clients/cache test-harness/clients scripts/site
 	@differences=$$(gofmt -d test-harness/clients examples/go) && [ -z "$$differences" ] || { echo "$$differences" >&2; exit 1; }
 	@cd test-harness/clients/robustness && go vet .
@@ -329,7 +329,7 @@ test-etcd-common: build ## run etcd's own tests/common against one member of etc
 
 .PHONY: go-sessions test-move
 go-sessions:
-	@command -v go >/dev/null || { echo "the tests with etcd's Go client need Go 1.26 or later: https://go.dev/doc/install" >&2; exit 2; }
+	@command -v go >/dev/null || { echo "the tests with etcd's Go client need Go 1.27 or later: https://go.dev/doc/install" >&2; exit 2; }
 	@cd test-harness/clients/sessions && go build -o '$(CURDIR)/target/sessions' .
 
 test-move: SEEDS = 20

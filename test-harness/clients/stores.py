@@ -11,14 +11,13 @@ import uuid
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Sequence
 from pathlib import Path
-from typing import Any, Self, TypeVar
+from typing import Any, Self
 
 ROOT = Path(__file__).resolve().parents[2]
 NET = os.environ.get("CLIENTS_NET", "127.5.0")
 HOSTS = [f"{NET}.{number}" for number in (1, 2, 3)]
 # Clients talk to a follower, because a follower has more ways to differ from etcd than the leader.
 FOLLOWER = HOSTS[1]
-T = TypeVar("T")
 
 
 def request(url: str, body: object = None) -> Any:
@@ -29,7 +28,7 @@ def request(url: str, body: object = None) -> Any:
         return json.load(answer)
 
 
-def eventually(what: str, attempt: Callable[[], T | None], seconds: int = 180) -> T:
+def eventually[T](what: str, attempt: Callable[[], T | None], seconds: int = 180) -> T:
     """Returns the first true result. A failed request or command counts as "not yet"."""
     deadline = time.monotonic() + seconds
     failure = None

@@ -65,7 +65,7 @@ def pip(*arguments: str | Path) -> None:
 
 
 def pytest(source: Path, tests: str, **variables: str) -> Suite:
-    pip("install", "pytest==8.4.2", "pytest-timeout==2.4.0")
+    pip("install", "pytest==9.2.0", "pytest-timeout==2.4.0")
     command: list[str | Path] = [OUT / "python/bin/python", "-m", "pytest", "-rA", "--timeout=120", tests]
     return suite(command, source, r"^(?:(?P<passed>PASSED)|FAILED|ERROR) \S+?::(?P<name>\S+)", **variables)
 
@@ -114,7 +114,7 @@ def go_test(source: Path, package: str, *build_flags: str, parallel: str = "^$",
     return lambda cluster: parts[0](cluster) | parts[1](cluster)
 
 
-APISERVER = "k8s.io/apiserver@v0.37.2"
+APISERVER = "k8s.io/apiserver@v0.38.0"
 
 
 def kubernetes(package: str) -> Suite:

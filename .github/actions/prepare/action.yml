@@ -1,5 +1,5 @@
 name: Prepare
-description: Installs Go, and restores the libraries that earlier runs have downloaded.
+description: Installs Go, Python and Node.js, and restores the libraries that earlier runs have downloaded.
 runs:
   using: composite
   steps:
@@ -7,6 +7,12 @@ runs:
       with:
         go-version-file: test-harness/clients/robustness/go.mod
         cache-dependency-path: test-harness/clients/*/go.sum
+    - uses: actions/setup-python@v6
+      with:
+        python-version-file: .python-version
+    - uses: actions/setup-node@v6
+      with:
+        node-version: 26
     # Jobs fetch different plugins, so each saves a cache of its own. The project's own jars stay out,
     # or a later run could test them instead of its own build.
     - uses: actions/cache@v5
