@@ -13,7 +13,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#define REAL(name) ((__typeof__(&name)) dlsym(RTLD_NEXT, #name))
+#define REAL(name) ((typeof(&name)) dlsym(RTLD_NEXT, #name))
 
 static void touch(const char *path) {
   int list = syscall(SYS_openat, AT_FDCWD, getenv("TOUCHED"), O_WRONLY | O_APPEND);

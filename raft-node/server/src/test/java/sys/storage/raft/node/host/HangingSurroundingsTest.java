@@ -181,7 +181,7 @@ class HangingSurroundingsTest {
 
   private void start() throws Exception {
     shell(
-        "gcc -shared -fPIC -Wall -Werror -o hang.so \"$0/raft-node/server/src/test/c/hanging-files.c\" -ldl && mkdir secrets tmp && mkfifo 1.pipe 2.pipe 3.pipe");
+        "gcc -std=gnu23 -shared -fPIC -Wall -Werror -o hang.so \"$0/raft-node/server/src/test/c/hanging-files.c\" -ldl && mkdir secrets tmp && mkfifo 1.pipe 2.pipe 3.pipe");
     Files.writeString(root.resolve("secrets/admin"), SECRET);
     var authority = new TestAuthority("surroundings");
     authority.write(
