@@ -1,10 +1,10 @@
 #!/bin/sh
-# Runs Maven 3.9 on JDK 25, and downloads both if they are missing. Uses the mvn on PATH if it is 3.9
+# Runs Maven 3.10 on JDK 25, and downloads both if they are missing. Uses the mvn on PATH if it is 3.10
 # or newer, and otherwise a copy below ~/.m2/wrapper, whose SHA-512 is checked. An older mvn fetches
 # that copy with the user's settings. Failing that, curl fetches it from Maven Central or MVNW_REPOURL.
 set -eu
-version=3.9.11
-sha512=bcfe4fe305c962ace56ac7b5fc7a08b87d5abd8b7e89027ab251069faebee516b0ded8961445d6d91ec1985dfe30f8153268843c89aa392733d1a3ec956c9978
+version=3.10.3
+sha512=7d3df2acfb4fd2a6e0e2bd19509e336484cc7c205e6c26bdba4cf5656a6513ee64d97e8de0350eb484b8e905c9b4b0058b9a14086293fed788599b593a3c16ff
 root=$(cd "$(dirname "$0")" && pwd)
 "$root/bin/install-jdk"
 . "$root/scripts/java-settings"
@@ -12,7 +12,7 @@ root=$(cd "$(dirname "$0")" && pwd)
 MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}"
 export MAVEN_OPTS
 
-is_39() { "$1" --version 2>/dev/null | grep -q '^[^A-Za-z]*Apache Maven \(3\.9\|[4-9]\)'; }
+is_recent() { "$1" --version 2>/dev/null | grep -q '^[^A-Za-z]*Apache Maven \(3\.[1-9][0-9]\|[4-9]\)'; }
 
 # It runs outside the project, because an older Java refuses the options in .mvn/jvm.config.
 fetch_with_older_maven() (
@@ -22,7 +22,7 @@ fetch_with_older_maven() (
 
 home=${MAVEN_USER_HOME:-${HOME:?}/.m2}/wrapper/apache-maven-$version
 if [ ! -x "$home/bin/mvn" ]; then
-  if mvn=$(command -v mvn) && is_39 "$mvn"; then
+  if mvn=$(command -v mvn) && is_recent "$mvn"; then
     exec "$mvn" "$@"
   fi
   scratch=$(mktemp -d)
@@ -32,7 +32,7 @@ if [ ! -x "$home/bin/mvn" ]; then
   if [ -z "${mvn:-}" ] || ! fetch_with_older_maven; then
     repository=${MVNW_REPOURL:-https://repo.maven.apache.org/maven2}
     curl -fsSL -o "$archive" "$repository/org/apache/maven/apache-maven/$version/apache-maven-$version-bin.tar.gz" || {
-      echo "mvnw: cannot download Maven: install Maven 3.9, or set MVNW_REPOURL to a mirror of Maven Central" >&2
+      echo "mvnw: cannot download Maven: install Maven 3.10, or set MVNW_REPOURL to a mirror of Maven Central" >&2
       exit 1
     }
   fi

@@ -13,7 +13,7 @@
   <dependencies>
     <dependency><groupId>sys.storage</groupId><artifactId>raft-client</artifactId><version>0.6.0</version></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>linearizability</artifactId><version>0.6.0</version><scope>test</scope></dependency>
-    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>5.14.5</version><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>6.1.3</version><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>
