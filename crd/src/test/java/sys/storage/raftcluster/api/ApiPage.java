@@ -88,22 +88,19 @@ final class ApiPage {
     page.append("| field | type | default | description |\n|---|---|---|---|\n");
     object
         .getProperties()
-        .forEach(
-            (name, field) ->
-                page.append(
-                    "| `%s` | %s | %s | %s |\n"
-                        .formatted(
-                            name, type(field), defaultOf(object, name, field), text(field))));
+        .forEach((name, field) ->
+            page.append(
+                "| `%s` | %s | %s | %s |\n"
+                    .formatted(name, type(field), defaultOf(object, name, field), text(field))));
     object
         .getProperties()
-        .forEach(
-            (name, field) -> {
-              if (isOurs(field)) {
-                table(path + "." + name, field);
-              } else if (field.getItems() != null && isOurs(field.getItems().getSchema())) {
-                table(path + "." + name + "[]", field.getItems().getSchema());
-              }
-            });
+        .forEach((name, field) -> {
+          if (isOurs(field)) {
+            table(path + "." + name, field);
+          } else if (field.getItems() != null && isOurs(field.getItems().getSchema())) {
+            table(path + "." + name + "[]", field.getItems().getSchema());
+          }
+        });
   }
 
   /** The types of Kubernetes come without descriptions. */

@@ -215,11 +215,10 @@ public final class Main implements Callable<Integer> {
     }
     kubeconfig
         .filter(file -> !Files.isReadable(file))
-        .ifPresent(
-            file -> {
-              throw new ParameterException(
-                  command.commandLine(), "--kubeconfig %s cannot be read".formatted(file));
-            });
+        .ifPresent(file -> {
+          throw new ParameterException(
+              command.commandLine(), "--kubeconfig %s cannot be read".formatted(file));
+        });
   }
 
   private KubernetesClient open() throws IOException {

@@ -166,16 +166,15 @@ public final class RaftOperator implements AutoCloseable {
   }
 
   private void whenGone(Consumer<RaftCluster> forget) {
-    clusters.onChange(
-        cluster -> {
-          ObjectMeta metadata = cluster.getMetadata();
-          if (clusters
-              .get(metadata.getNamespace(), metadata.getName())
-              .filter(it -> it.getMetadata().getUid().equals(metadata.getUid()))
-              .isEmpty()) {
-            forget.accept(cluster);
-          }
-        });
+    clusters.onChange(cluster -> {
+      ObjectMeta metadata = cluster.getMetadata();
+      if (clusters
+          .get(metadata.getNamespace(), metadata.getName())
+          .filter(it -> it.getMetadata().getUid().equals(metadata.getUid()))
+          .isEmpty()) {
+        forget.accept(cluster);
+      }
+    });
   }
 
   private void standBy(LeaseReleaser releaser) {

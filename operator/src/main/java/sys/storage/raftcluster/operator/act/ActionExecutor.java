@@ -71,13 +71,9 @@ public final class ActionExecutor {
       case Action.Apply(ManagedObject managedObject, int replicas, DisruptionBudget budget) ->
           apply(cluster, read, managedObject, replicas, budget);
       case Action.KeepCertificates(TlsSecret secret, TlsStage stage) ->
-          write(
-              () ->
-                  kubernetes.keepCertificates(
-                      cluster,
-                      secret,
-                      stage,
-                      Optional.ofNullable(read.tls().versions().get(secret))));
+          write(() ->
+              kubernetes.keepCertificates(
+                  cluster, secret, stage, Optional.ofNullable(read.tls().versions().get(secret))));
       case Action.Scale(int _, int to) ->
           apply(cluster, read, ManagedObject.STATEFUL_SET, to, DisruptionBudget.NONE);
       case Action.LimitDisruption(DisruptionBudget budget) ->
@@ -85,11 +81,10 @@ public final class ActionExecutor {
       case Action.DeleteClaim(String claim, String uid, String _) ->
           write(() -> kubernetes.deleteClaim(cluster, claim, uid));
       case Action.ReleaseVolume(String claim, String uid, String volume, String _) ->
-          write(
-              () -> {
-                kubernetes.retainVolume(cluster, volume);
-                kubernetes.deleteClaim(cluster, claim, uid);
-              });
+          write(() -> {
+            kubernetes.retainVolume(cluster, volume);
+            kubernetes.deleteClaim(cluster, claim, uid);
+          });
       case Action.ProbeVolume _ -> write(() -> kubernetes.probeVolume(cluster));
       case Action.DeleteProbe(String pod, String uid) ->
           write(() -> kubernetes.deletePod(cluster, pod, uid, Optional.empty()));
@@ -245,10 +240,8 @@ public final class ActionExecutor {
       ManagedObject managedObject,
       int replicas,
       DisruptionBudget budget) {
-    return write(
-        () ->
-            kubernetes.apply(
-                cluster, managedObject, replicas, budget, read.version(managedObject)));
+    return write(() ->
+        kubernetes.apply(cluster, managedObject, replicas, budget, read.version(managedObject)));
   }
 
   /**
@@ -258,11 +251,10 @@ public final class ActionExecutor {
   private Outcome restore(RaftCluster cluster, Action.Addressee node, MemberId member) {
     var troubles = new ArrayList<String>();
     Outcome written =
-        write(
-            () ->
-                kubernetes
-                    .restore(cluster, member, node.clusterId(), epoch.getAsLong())
-                    .ifPresent(troubles::add));
+        write(() ->
+            kubernetes
+                .restore(cluster, member, node.clusterId(), epoch.getAsLong())
+                .ifPresent(troubles::add));
     if (!(written instanceof Outcome.Done)) {
       return written;
     }
@@ -332,13 +324,12 @@ public final class ActionExecutor {
   private boolean outbids(Problem problem) {
     return problem
         .operatorEpoch()
-        .or(
-            () ->
-                KNOWN_EPOCH
-                    .matcher(problem.detail())
-                    .results()
-                    .map(known -> Long.valueOf(known.group(1)))
-                    .findFirst())
+        .or(() ->
+            KNOWN_EPOCH
+                .matcher(problem.detail())
+                .results()
+                .map(known -> Long.valueOf(known.group(1)))
+                .findFirst())
         .filter(epoch::raiseAbove)
         .isPresent();
   }

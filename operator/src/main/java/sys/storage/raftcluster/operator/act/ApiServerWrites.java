@@ -335,10 +335,9 @@ public final class ApiServerWrites implements KubernetesWrites {
         pods.withField("metadata.name", name).list().getItems().stream()
             .filter(it -> it.getMetadata().getResourceVersion().equals(version))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new KubernetesClientException(
-                        "pod %s has changed".formatted(name), CONFLICT, null));
+            .orElseThrow(() ->
+                new KubernetesClientException(
+                    "pod %s has changed".formatted(name), CONFLICT, null));
     Map<String, Object> metadata = PodMetadata.patch(cluster, statefulSet(cluster), pod);
     pods.resource(pod)
         .patch(PatchContext.of(PatchType.JSON_MERGE), JSON.asJson(Map.of("metadata", metadata)));

@@ -37,14 +37,10 @@ final class BackupEvidence {
 
   private static Optional<Finding> obstacle(RaftBackup backup, BackupHistory history, Instant now) {
     return BackupWrites.find(backup.progress().conditions(), RaftBackupReconciler.COMPLETE)
-        .flatMap(
-            complete ->
-                reason(backup, complete.getReason(), history, now)
-                    .map(
-                        it ->
-                            Finding.no(
-                                it,
-                                backup.getMetadata().getName() + ": " + complete.getMessage())));
+        .flatMap(complete ->
+            reason(backup, complete.getReason(), history, now)
+                .map(it ->
+                    Finding.no(it, backup.getMetadata().getName() + ": " + complete.getMessage())));
   }
 
   private static Optional<BackupReason> reason(
@@ -75,15 +71,14 @@ final class BackupEvidence {
     return schedule
         .flatMap(it -> it.next(BackupHistory.timeOf(newest)))
         .filter(due -> isOverdue(due, now))
-        .map(
-            due ->
-                cluster.getSpec().replicas() == 0
-                    ? Finding.no(
-                        BackupReason.HIBERNATED,
-                        "no backups are taken while spec.replicas is 0; " + text)
-                    : Finding.no(
-                        BackupReason.BACKUP_OVERDUE,
-                        "no backup has succeeded since one was due at %s; %s".formatted(due, text)))
+        .map(due ->
+            cluster.getSpec().replicas() == 0
+                ? Finding.no(
+                    BackupReason.HIBERNATED,
+                    "no backups are taken while spec.replicas is 0; " + text)
+                : Finding.no(
+                    BackupReason.BACKUP_OVERDUE,
+                    "no backup has succeeded since one was due at %s; %s".formatted(due, text)))
         .orElseGet(() -> Finding.yes(BackupReason.BACKED_UP, text));
   }
 

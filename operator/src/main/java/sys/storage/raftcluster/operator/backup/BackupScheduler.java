@@ -162,10 +162,8 @@ record BackupScheduler(
         .filter(BackupScheduler::didNotStart)
         .map(BackupHistory::timeOf)
         .filter(begun -> !begun.isBefore(scheduled))
-        .map(
-            begun ->
-                begun.plus(
-                    Collections.max(List.of(FIRST_RETRY, Duration.between(scheduled, begun)))))
+        .map(begun ->
+            begun.plus(Collections.max(List.of(FIRST_RETRY, Duration.between(scheduled, begun)))))
         .map(time -> time.truncatedTo(ChronoUnit.MINUTES));
   }
 
@@ -226,12 +224,10 @@ record BackupScheduler(
       }
       return Optional.ofNullable(client.resource(backup).get())
           .filter(found -> !found.getSpec().cluster().equals(name))
-          .map(
-              _ ->
-                  Finding.no(
-                      BackupReason.NAME_TAKEN,
-                      "RaftBackup %s already exists and is that of another cluster"
-                          .formatted(wanted)));
+          .map(_ ->
+              Finding.no(
+                  BackupReason.NAME_TAKEN,
+                  "RaftBackup %s already exists and is that of another cluster".formatted(wanted)));
     }
   }
 }

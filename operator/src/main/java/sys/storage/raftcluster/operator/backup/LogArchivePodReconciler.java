@@ -81,11 +81,10 @@ final class LogArchivePodReconciler {
                 Finding.no(BackupReason.ARCHIVE_FAILS, "the pod that archives the log has ended"));
           }
         };
-    finding.ifPresent(
-        it -> {
-          figures.set(cluster, Figure.LOG_ARCHIVED, it.holds());
-          writes.report(cluster, ClusterCondition.ARCHIVED, it);
-        });
+    finding.ifPresent(it -> {
+      figures.set(cluster, Figure.LOG_ARCHIVED, it.holds());
+      writes.report(cluster, ClusterCondition.ARCHIVED, it);
+    });
     return Optional.of(
         clock.instant().plus(outcome.equals(PodLifecycle.STARTING) ? WHILE_STARTING : NEXT_LOOK));
   }
@@ -96,9 +95,8 @@ final class LogArchivePodReconciler {
     Instant first = firstPass.updateAndGet(it -> it.or(() -> Optional.of(now))).orElseThrow();
     return members
         .latest(cluster)
-        .or(
-            () ->
-                Optional.of(new MemberReports.Answers(now, List.of()))
-                    .filter(_ -> first.plus(ArchiveEvidence.LONGEST_DELAY).isBefore(now)));
+        .or(() ->
+            Optional.of(new MemberReports.Answers(now, List.of()))
+                .filter(_ -> first.plus(ArchiveEvidence.LONGEST_DELAY).isBefore(now)));
   }
 }

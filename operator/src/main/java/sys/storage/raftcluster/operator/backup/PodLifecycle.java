@@ -211,12 +211,11 @@ record PodLifecycle(KubernetesClient client, Optional<Cached<Pod>> watched, Inst
       refusal = tryToCreate(wanted.sizedAsMember());
     }
     return refusal
-        .<PodOutcome>map(
-            it ->
-                new PodOutcome.Blocked(
-                    BackupReason.PODS_NOT_CREATED,
-                    "Kubernetes cannot create pod %s: %s"
-                        .formatted(wanted.name(), ApiErrors.quote(it))))
+        .<PodOutcome>map(it ->
+            new PodOutcome.Blocked(
+                BackupReason.PODS_NOT_CREATED,
+                "Kubernetes cannot create pod %s: %s"
+                    .formatted(wanted.name(), ApiErrors.quote(it))))
         .orElse(STARTING);
   }
 

@@ -103,13 +103,12 @@ sealed interface PodProgress {
     return Stream.of(container.getState(), container.getLastState())
         .flatMap(state -> lastWords(state).stream())
         .findFirst()
-        .map(
-            words ->
-                words.contains(UNKNOWN_COMMAND)
-                    ? ("image %s is from an earlier release that does not support this operation:"
-                            + " set a newer image in the RaftCluster")
-                        .formatted(container.getImage())
-                    : words)
+        .map(words ->
+            words.contains(UNKNOWN_COMMAND)
+                ? ("image %s is from an earlier release that does not support this operation:"
+                        + " set a newer image in the RaftCluster")
+                    .formatted(container.getImage())
+                : words)
         .or(() -> waiting(container));
   }
 

@@ -37,12 +37,11 @@ record PodSurroundings(KubernetesClient client) {
   Optional<String> unboundClaim(Pod pod) {
     return pod.getSpec().getVolumes().stream()
         .flatMap(it -> Stream.ofNullable(it.getPersistentVolumeClaim()))
-        .flatMap(
-            it ->
-                ByName.get(
-                    client.persistentVolumeClaims().inNamespace(pod.getMetadata().getNamespace()),
-                    it.getClaimName())
-                    .stream())
+        .flatMap(it ->
+            ByName.get(
+                client.persistentVolumeClaims().inNamespace(pod.getMetadata().getNamespace()),
+                it.getClaimName())
+                .stream())
         .filter(it -> it.getSpec().getVolumeName() == null)
         .findFirst()
         .map(this::describeUnbound);

@@ -305,10 +305,9 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
               .passed(age, /* running= */ true, 0)
               .filter(_ -> !isMoving(backup))
               .map(limit -> failed(running, new PodOutcome.GivenUp(limit, trouble).why()))
-              .or(
-                  () ->
-                      trouble.map(
-                          why -> at(running, BackupPhase.RUNNING, BackupReason.TRYING_AGAIN, why)))
+              .or(() ->
+                  trouble.map(
+                      why -> at(running, BackupPhase.RUNNING, BackupReason.TRYING_AGAIN, why)))
               .orElse(running);
     };
   }

@@ -255,15 +255,14 @@ final class RestoreDrills {
 
   private static Optional<Finding> result(String backup, String words, Instant now) {
     return DrillResult.of(words)
-        .map(
-            it ->
-                it.good()
-                    ? Finding.yes(
-                        BackupReason.VERIFIED,
-                        "%s passed a test restore at %s: %s".formatted(backup, now, it.text()))
-                    : Finding.no(
-                        BackupReason.BACKUP_DAMAGED,
-                        "%s failed a test restore at %s: %s".formatted(backup, now, it.text())));
+        .map(it ->
+            it.good()
+                ? Finding.yes(
+                    BackupReason.VERIFIED,
+                    "%s passed a test restore at %s: %s".formatted(backup, now, it.text()))
+                : Finding.no(
+                    BackupReason.BACKUP_DAMAGED,
+                    "%s failed a test restore at %s: %s".formatted(backup, now, it.text())));
   }
 
   private static Finding failed(String backup, String why, Instant now) {

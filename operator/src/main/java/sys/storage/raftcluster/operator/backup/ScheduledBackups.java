@@ -268,10 +268,9 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
     try {
       // Read again, because the part may have written its condition before it failed.
       Optional.ofNullable(client.resource(cluster).get())
-          .ifPresent(
-              it ->
-                  writes.report(
-                      it, part, Finding.no(BackupReason.OPERATOR_FAILS, ApiErrors.quote(failure))));
+          .ifPresent(it ->
+              writes.report(
+                  it, part, Finding.no(BackupReason.OPERATOR_FAILS, ApiErrors.quote(failure))));
     } catch (KubernetesClientException e) {
       failure.addSuppressed(e);
     }

@@ -75,10 +75,9 @@ public final class WatchedBackups {
     }
     return Pages.of(client.resources(RaftBackup.class).inNamespace(namespace))
         .filter(it -> clusterOf(it).equals(cluster))
-        .map(
-            it -> {
-              trim(it);
-              return it;
-            });
+        .map(it -> {
+          trim(it);
+          return it;
+        });
   }
 }

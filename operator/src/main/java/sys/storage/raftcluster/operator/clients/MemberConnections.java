@@ -61,18 +61,17 @@ final class MemberConnections implements AutoCloseable {
             request.uri().getPath().endsWith("/status")
                 ? HttpResponse.BodyHandlers.limiting(body, MOST_STATUS_BYTES)
                 : body;
-        return Turns.whileWaiting(
-            () -> {
-              if (context.isEmpty() || claim(InetAddress.ofLiteral(address), context.get())) {
-                return shared.send(request, limited);
-              }
-              HttpClient own = client(context.get());
-              try {
-                return own.send(request, limited);
-              } finally {
-                own.shutdownNow();
-              }
-            });
+        return Turns.whileWaiting(() -> {
+          if (context.isEmpty() || claim(InetAddress.ofLiteral(address), context.get())) {
+            return shared.send(request, limited);
+          }
+          HttpClient own = client(context.get());
+          try {
+            return own.send(request, limited);
+          } finally {
+            own.shutdownNow();
+          }
+        });
       }
     };
   }

@@ -28,14 +28,13 @@ abstract class SendingClient extends HttpClient {
   public <T> CompletableFuture<HttpResponse<T>> sendAsync(
       HttpRequest request, HttpResponse.BodyHandler<T> body) {
     var response = new CompletableFuture<HttpResponse<T>>();
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            response.complete(send(request, body));
-          } catch (IOException | InterruptedException | RuntimeException e) {
-            response.completeExceptionally(e);
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        response.complete(send(request, body));
+      } catch (IOException | InterruptedException | RuntimeException e) {
+        response.completeExceptionally(e);
+      }
+    });
     return response;
   }
 

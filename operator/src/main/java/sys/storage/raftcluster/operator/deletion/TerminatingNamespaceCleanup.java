@@ -39,12 +39,11 @@ public record TerminatingNamespaceCleanup(
     try {
       clusters().stream()
           .collect(groupingBy(cluster -> cluster.getMetadata().getNamespace()))
-          .forEach(
-              (namespace, clusters) -> {
-                if (isDying(namespace)) {
-                  clusters.forEach(this::release);
-                }
-              });
+          .forEach((namespace, clusters) -> {
+            if (isDying(namespace)) {
+              clusters.forEach(this::release);
+            }
+          });
     } catch (KubernetesClientException e) {
       LOG.debug(
           "cannot release the RaftClusters of namespaces that are being deleted: {}",
@@ -59,11 +58,10 @@ public record TerminatingNamespaceCleanup(
             ? Pages.of(clusters.inAnyNamespace())
             : watched.stream().flatMap(namespace -> Pages.of(clusters.inNamespace(namespace)));
     var found = new ArrayList<RaftCluster>();
-    all.forEach(
-        cluster -> {
-          Trimming.trim(cluster);
-          found.add(cluster);
-        });
+    all.forEach(cluster -> {
+      Trimming.trim(cluster);
+      found.add(cluster);
+    });
     return found;
   }
 

@@ -58,10 +58,8 @@ public final class LeaseOperatorEpoch implements OperatorEpoch {
     if (known == UNKNOWN) {
       Integer transitions =
           read()
-              .orElseThrow(
-                  () ->
-                      new IllegalStateException(
-                          "there is no Lease %s/%s".formatted(namespace, lease)))
+              .orElseThrow(() ->
+                  new IllegalStateException("there is no Lease %s/%s".formatted(namespace, lease)))
               .getSpec()
               .getLeaseTransitions();
       known = transitions == null ? 1 : transitions + 1L;

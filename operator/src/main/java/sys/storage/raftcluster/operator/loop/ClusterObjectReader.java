@@ -162,15 +162,14 @@ record ClusterObjectReader(
   /** Reads the volume probe whatever the spec says, because a rollback may have left it behind. */
   private Optional<ObservedProbe> probe() {
     return podNamed(VolumeProbePod.name(cluster))
-        .map(
-            pod -> {
-              Optional<PersistentVolumeClaim> claim =
-                  get(PersistentVolumeClaim.class, VolumeProbePod.claim(cluster))
-                      .filter(found -> Ownership.isOf(pod, found));
-              var events = new ArrayList<>(events("uid", pod.getMetadata().getUid()));
-              claim.ifPresent(found -> events.addAll(events("uid", found.getMetadata().getUid())));
-              return ObservedProbe.of(cluster, pod, claim, new PodEvents(events), clock.instant());
-            });
+        .map(pod -> {
+          Optional<PersistentVolumeClaim> claim =
+              get(PersistentVolumeClaim.class, VolumeProbePod.claim(cluster))
+                  .filter(found -> Ownership.isOf(pod, found));
+          var events = new ArrayList<>(events("uid", pod.getMetadata().getUid()));
+          claim.ifPresent(found -> events.addAll(events("uid", found.getMetadata().getUid())));
+          return ObservedProbe.of(cluster, pod, claim, new PodEvents(events), clock.instant());
+        });
   }
 
   /** Finds a pod by listing, because the operator has no right to get one. */

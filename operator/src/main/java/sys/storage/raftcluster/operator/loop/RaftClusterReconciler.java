@@ -296,16 +296,15 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
           case Outcome.Failed(var _, String why) -> Optional.of(new RepairPause(true, why));
           case Outcome.Pending _, Outcome.TryAgain _ -> Optional.empty();
         };
-    result.ifPresent(
-        it ->
-            memory
-                .repairs()
-                .tried(
-                    cluster.getMetadata().getUid(),
-                    cluster.getMetadata().getGeneration(),
-                    managedObject,
-                    it,
-                    clock.instant()));
+    result.ifPresent(it ->
+        memory
+            .repairs()
+            .tried(
+                cluster.getMetadata().getUid(),
+                cluster.getMetadata().getGeneration(),
+                managedObject,
+                it,
+                clock.instant()));
   }
 
   /**

@@ -116,10 +116,9 @@ public final class OperatorMetrics {
         Figure.LOST_VOLUMES,
         claims.stream()
             .filter(claim -> claim.ordinal() < members)
-            .filter(
-                claim ->
-                    claim.lost()
-                        || topology.volumeOf(claim).filter(ObservedVolume::lacksHost).isPresent())
+            .filter(claim ->
+                claim.lost()
+                    || topology.volumeOf(claim).filter(ObservedVolume::lacksHost).isPresent())
             .count());
   }
 

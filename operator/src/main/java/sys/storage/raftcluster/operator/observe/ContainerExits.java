@@ -51,15 +51,14 @@ final class ContainerExits {
         // not run a member at all, may exit with 0 repeatedly.
         .filter(end -> end.getExitCode() != null)
         .filter(end -> end.getExitCode() != 0 || restarts(status) > 0)
-        .map(
-            end ->
-                OOM_KILLED.equals(end.getReason())
-                    ? new PodProblem(
-                        Kind.OUT_OF_MEMORY,
-                        ("the member in pod %s was killed because it exceeded its memory limit:"
-                                + " raise spec.resources.limits.memory")
-                            .formatted(pod.getMetadata().getName()))
-                    : new PodProblem(Kind.NODE_FAILS, text(pod, status, end, events)));
+        .map(end ->
+            OOM_KILLED.equals(end.getReason())
+                ? new PodProblem(
+                    Kind.OUT_OF_MEMORY,
+                    ("the member in pod %s was killed because it exceeded its memory limit:"
+                            + " raise spec.resources.limits.memory")
+                        .formatted(pod.getMetadata().getName()))
+                : new PodProblem(Kind.NODE_FAILS, text(pod, status, end, events)));
   }
 
   /**

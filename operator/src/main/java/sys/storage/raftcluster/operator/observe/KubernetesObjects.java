@@ -109,14 +109,13 @@ public record KubernetesObjects(
     List<Pod> pods = Labels.withoutReadReplicas(names, all);
     Map<ManagedObject, HasMetadata> pieces = new EnumMap<>(ManagedObject.class);
     Map<ManagedObject, String> taken = new EnumMap<>(ManagedObject.class);
-    found.forEach(
-        (managedObject, object) -> {
-          if (Ownership.isForeign(cluster, object)) {
-            taken.put(managedObject, object.getKind() + " " + object.getMetadata().getName());
-          } else {
-            pieces.put(managedObject, object);
-          }
-        });
+    found.forEach((managedObject, object) -> {
+      if (Ownership.isForeign(cluster, object)) {
+        taken.put(managedObject, object.getKind() + " " + object.getMetadata().getName());
+      } else {
+        pieces.put(managedObject, object);
+      }
+    });
     Optional<StatefulSet> set = statefulSet(pieces, ManagedObject.STATEFUL_SET);
     var podEvents = new PodEvents(events);
     return new KubernetesObjects(
@@ -175,9 +174,8 @@ public record KubernetesObjects(
     boolean certified = tls.stage().givesCertificates();
     var objects = new DesiredObjects(cluster, set, certified);
     var versions = new EnumMap<ManagedObject, String>(ManagedObject.class);
-    pieces.forEach(
-        (managedObject, found) ->
-            versions.put(managedObject, found.getMetadata().getResourceVersion()));
+    pieces.forEach((managedObject, found) ->
+        versions.put(managedObject, found.getMetadata().getResourceVersion()));
     Map<ManagedObject, String> wrong = new EnumMap<>(ManagedObject.class);
     Map<ManagedObject, RepairPause> givenUp = new EnumMap<>(ManagedObject.class);
     long generation = cluster.getMetadata().getGeneration();
@@ -194,32 +192,28 @@ public record KubernetesObjects(
                   managedObject, replicas.orElse(0), budget.orElse(DisruptionBudget.NONE));
       Optional<String> difference =
           Optional.ofNullable(pieces.get(managedObject))
-              .map(
-                  found ->
-                      wantedNoMore
-                          ? Optional.of("the spec requests no read replicas")
-                          : found instanceof Secret secret
-                              ? difference(objects, secret, now)
-                              : memory
-                                  .comparisons()
-                                  .difference(
-                                      cluster,
-                                      managedObject,
-                                      found,
-                                      set,
-                                      certified,
-                                      () -> difference(wanted.get(), found)))
+              .map(found ->
+                  wantedNoMore
+                      ? Optional.of("the spec requests no read replicas")
+                      : found instanceof Secret secret
+                          ? difference(objects, secret, now)
+                          : memory
+                              .comparisons()
+                              .difference(
+                                  cluster,
+                                  managedObject,
+                                  found,
+                                  set,
+                                  certified,
+                                  () -> difference(wanted.get(), found)))
               .orElse(Optional.of("missing"));
       if (difference.isPresent()) {
         memory
             .repairs()
             .givenUp(uid, generation, managedObject, now)
             // The last repair may have deleted the StatefulSet in order to recreate it.
-            .filter(
-                pause ->
-                    pause.refused()
-                        || managedObject != ManagedObject.STATEFUL_SET
-                        || set.isPresent())
+            .filter(pause ->
+                pause.refused() || managedObject != ManagedObject.STATEFUL_SET || set.isPresent())
             .ifPresentOrElse(
                 reason -> givenUp.put(managedObject, reason),
                 () -> wrong.put(managedObject, difference.get()));
@@ -345,10 +339,9 @@ public record KubernetesObjects(
               pod.getMetadata().getDeletionTimestamp() != null,
               isOutdated(pod, set) && !RestoredPods.isRestoring(pod),
               PodProblems.of(pod, events, now)
-                  .filter(
-                      it ->
-                          it.kind() != PodProblem.Kind.NODE_FAILS
-                              || !ContainerExits.isPlannedRestart(cluster, pod, events))
+                  .filter(it ->
+                      it.kind() != PodProblem.Kind.NODE_FAILS
+                          || !ContainerExits.isPlannedRestart(cluster, pod, events))
                   .or(() -> RestoredPods.problem(pod))));
     }
     return result;
@@ -363,11 +356,9 @@ public record KubernetesObjects(
     Optional<StatefulSet> readSet = statefulSet(pieces, ManagedObject.READ_REPLICAS);
     List<Pod> own =
         all.stream()
-            .filter(
-                pod ->
-                    ServingLabel.isToBeRevoked(cluster, pod)
-                        || (!pod.isMarkedForDeletion()
-                            && (ownedBy(pod, set) || ownedBy(pod, readSet))))
+            .filter(pod ->
+                ServingLabel.isToBeRevoked(cluster, pod)
+                    || (!pod.isMarkedForDeletion() && (ownedBy(pod, set) || ownedBy(pod, readSet))))
             .toList();
     var result = new TreeMap<>(unlabelled(names, all));
     for (Pod pod : PodMetadata.outdated(cluster, set, own)) {
@@ -381,10 +372,9 @@ public record KubernetesObjects(
     return pods.stream()
         .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
         .filter(pod -> !names.cluster().equals(pod.getMetadata().getLabels().get(Labels.CLUSTER)))
-        .filter(
-            pod ->
-                pod.getMetadata().getOwnerReferences().stream()
-                    .noneMatch(owner -> Boolean.TRUE.equals(owner.getController())))
+        .filter(pod ->
+            pod.getMetadata().getOwnerReferences().stream()
+                .noneMatch(owner -> Boolean.TRUE.equals(owner.getController())))
         .filter(pod -> runsOnOurClaim(names, pod))
         .collect(
             toMap(

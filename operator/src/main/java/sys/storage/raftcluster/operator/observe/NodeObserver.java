@@ -52,11 +52,10 @@ public final class NodeObserver {
         answers,
         leader(known, recorded, objects.pods(), answers),
         await(replicas).entrySet().stream()
-            .map(
-                answer ->
-                    new ObservedReplica(
-                        Objects.requireNonNull(objects.readReplicas().get(answer.getKey())),
-                        answer.getValue()))
+            .map(answer ->
+                new ObservedReplica(
+                    Objects.requireNonNull(objects.readReplicas().get(answer.getKey())),
+                    answer.getValue()))
             .toList(),
         objects.topology(),
         objects.storage());
@@ -70,12 +69,11 @@ public final class NodeObserver {
   private SortedMap<Integer, Future<LookupResult<NodeStatus>>> ask(
       AdminClients known, RecordedStatus recorded, SortedMap<Integer, ObservedPod> pods) {
     var asked = new TreeMap<Integer, Future<LookupResult<NodeStatus>>>();
-    pods.forEach(
-        (ordinal, pod) -> {
-          var question = new FutureTask<>(() -> usable(recorded, pod, ask(known, pod)));
-          threads.execute(question);
-          asked.put(ordinal, question);
-        });
+    pods.forEach((ordinal, pod) -> {
+      var question = new FutureTask<>(() -> usable(recorded, pod, ask(known, pod)));
+      threads.execute(question);
+      asked.put(ordinal, question);
+    });
     return asked;
   }
 
@@ -157,20 +155,18 @@ public final class NodeObserver {
         answers.values().stream()
             .flatMap(answer -> answer.asOptional().stream())
             .filter(NodeStatus::isLeader)
-            .filter(
-                node ->
-                    // Accept any cluster ID until this cluster has been created, because retained
-                    // claims may hold an earlier cluster.
-                    !recorded.bootstrapped()
-                        || recorded.clusterId().isEmpty()
-                        || node.clusterId().equals(recorded.clusterId()))
+            .filter(node ->
+                // Accept any cluster ID until this cluster has been created, because retained
+                // claims may hold an earlier cluster.
+                !recorded.bootstrapped()
+                    || recorded.clusterId().isEmpty()
+                    || node.clusterId().equals(recorded.clusterId()))
             .max(Comparator.comparingLong(NodeStatus::term));
     return claimant
         .map(node -> confirmed(nodes, pods, node))
-        .orElseGet(
-            () ->
-                new LookupResult.Unreachable<>(
-                    "no member is the leader; state by pod ordinal: " + summary(answers)));
+        .orElseGet(() ->
+            new LookupResult.Unreachable<>(
+                "no member is the leader; state by pod ordinal: " + summary(answers)));
   }
 
   private static LookupResult<NodeStatus> confirmed(
@@ -201,14 +197,13 @@ public final class NodeObserver {
       return "there is no pod";
     }
     return answers.entrySet().stream()
-        .map(
-            entry ->
-                switch (entry.getValue()) {
-                  case LookupResult.Value<NodeStatus>(NodeStatus status) ->
-                      "%s is %s".formatted(entry.getKey(), status.state());
-                  case LookupResult.Unreachable<NodeStatus>(String why) ->
-                      "%s does not answer (%s)".formatted(entry.getKey(), why);
-                })
+        .map(entry ->
+            switch (entry.getValue()) {
+              case LookupResult.Value<NodeStatus>(NodeStatus status) ->
+                  "%s is %s".formatted(entry.getKey(), status.state());
+              case LookupResult.Unreachable<NodeStatus>(String why) ->
+                  "%s does not answer (%s)".formatted(entry.getKey(), why);
+            })
         .collect(joining(", "));
   }
 

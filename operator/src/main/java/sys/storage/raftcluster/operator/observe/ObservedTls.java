@@ -104,13 +104,12 @@ public record ObservedTls(
           .ifPresent(it -> versions.put(secret, it.getResourceVersion()));
       certificates
           .difference(secret, stage)
-          .ifPresent(
-              difference ->
-                  memory
-                      .repairs()
-                      .givenUp(uid, cluster.getMetadata().getGeneration(), secret, now)
-                      .ifPresentOrElse(
-                          why -> givenUp.put(secret, why), () -> wrong.put(secret, difference)));
+          .ifPresent(difference ->
+              memory
+                  .repairs()
+                  .givenUp(uid, cluster.getMetadata().getGeneration(), secret, now)
+                  .ifPresentOrElse(
+                      why -> givenUp.put(secret, why), () -> wrong.put(secret, difference)));
     }
     Set<String> certified =
         pods.stream()
@@ -138,11 +137,10 @@ public record ObservedTls(
   }
 
   private static TlsStage.Template template(Optional<StatefulSet> set, Names names) {
-    return set.map(
-            it ->
-                TlsMount.isIn(it.getSpec().getTemplate().getSpec(), names)
-                    ? TlsStage.Template.WITH_CERTIFICATE
-                    : TlsStage.Template.PLAIN)
+    return set.map(it ->
+            TlsMount.isIn(it.getSpec().getTemplate().getSpec(), names)
+                ? TlsStage.Template.WITH_CERTIFICATE
+                : TlsStage.Template.PLAIN)
         .orElse(TlsStage.Template.ABSENT);
   }
 

@@ -66,10 +66,9 @@ public record ObservedVolume(
     return new ObservedVolume(
         volume.getMetadata().getName(),
         nodes.stream()
-            .filter(
-                node ->
-                    selector.map(it -> SchedulingRules.selects(it, node)).orElse(true)
-                        || terms.stream().anyMatch(term -> awaitsDriver(term, node)))
+            .filter(node ->
+                selector.map(it -> SchedulingRules.selects(it, node)).orElse(true)
+                    || terms.stream().anyMatch(term -> awaitsDriver(term, node)))
             .map(node -> node.getMetadata().getName())
             .collect(toSet()),
         !terms.isEmpty() && terms.stream().allMatch(term -> namesHost(term, nodes)),
@@ -83,11 +82,10 @@ public record ObservedVolume(
   private static boolean namesHost(NodeSelectorTerm term, List<Node> nodes) {
     return ties(term)
         .map(NodeSelectorRequirement::getKey)
-        .anyMatch(
-            key ->
-                key.equals(VoterAffinity.HOST)
-                    || key.equals("metadata.name")
-                    || (DRIVERS_HOST_KEY.matcher(key).matches() && !isShared(key, nodes)));
+        .anyMatch(key ->
+            key.equals(VoterAffinity.HOST)
+                || key.equals("metadata.name")
+                || (DRIVERS_HOST_KEY.matcher(key).matches() && !isShared(key, nodes)));
   }
 
   /** Whether two Kubernetes nodes have the same value for the label, which then names a group. */

@@ -75,23 +75,21 @@ public final class PodEvents {
 
   /** Why a claim has no volume. */
   public Optional<String> unbound(String claim) {
-    return newest(
-            event ->
-                event.getInvolvedObject() != null
-                    && "PersistentVolumeClaim".equals(event.getInvolvedObject().getKind())
-                    && claim.equals(event.getInvolvedObject().getName())
-                    && isWarning(event))
+    return newest(event ->
+            event.getInvolvedObject() != null
+                && "PersistentVolumeClaim".equals(event.getInvolvedObject().getKind())
+                && claim.equals(event.getInvolvedObject().getName())
+                && isWarning(event))
         .map(event -> text(event.getMessage()));
   }
 
   /** Why this pod, or its predecessor with the same name, was recently evicted. */
   Optional<String> evicted(Pod pod, Instant now) {
-    return newest(
-            event ->
-                "Evicted".equals(event.getReason())
-                    && event.getInvolvedObject() != null
-                    && pod.getMetadata().getName().equals(event.getInvolvedObject().getName())
-                    && Readiness.isRecent(time(event), EVICTION_IS_NEWS, now))
+    return newest(event ->
+            "Evicted".equals(event.getReason())
+                && event.getInvolvedObject() != null
+                && pod.getMetadata().getName().equals(event.getInvolvedObject().getName())
+                && Readiness.isRecent(time(event), EVICTION_IS_NEWS, now))
         .map(event -> text(event.getMessage()));
   }
 

@@ -108,12 +108,11 @@ final class PodProblems {
         .filter(_ -> Readiness.of(pod, now) == Readiness.DOWN)
         .filter(since -> !Readiness.isRecent(since, CONTAINER_COMES_WITHIN, now))
         .flatMap(since -> events.notStarted(pod).or(() -> causeWithoutEvent(pod, since, now)))
-        .map(
-            why ->
-                new PodProblem(
-                    Kind.NOT_STARTED,
-                    "pod %s does not start: %s%s"
-                        .formatted(pod.getMetadata().getName(), why, tinyMemory(pod))));
+        .map(why ->
+            new PodProblem(
+                Kind.NOT_STARTED,
+                "pod %s does not start: %s%s"
+                    .formatted(pod.getMetadata().getName(), why, tinyMemory(pod))));
   }
 
   /** When the member's container exited or, if it has not, when the pod was scheduled. */
@@ -124,13 +123,12 @@ final class PodProblems {
         .flatMap(state -> Stream.ofNullable(state.getTerminated()))
         .flatMap(end -> Stream.ofNullable(end.getFinishedAt()))
         .findFirst()
-        .or(
-            () ->
-                pod.getStatus().getConditions().stream()
-                    .filter(condition -> condition.getType().equals("PodScheduled"))
-                    .filter(condition -> condition.getStatus().equals("True"))
-                    .findFirst()
-                    .map(PodCondition::getLastTransitionTime));
+        .or(() ->
+            pod.getStatus().getConditions().stream()
+                .filter(condition -> condition.getType().equals("PodScheduled"))
+                .filter(condition -> condition.getStatus().equals("True"))
+                .findFirst()
+                .map(PodCondition::getLastTransitionTime));
   }
 
   private static Optional<String> causeWithoutEvent(Pod pod, String since, Instant now) {
@@ -159,10 +157,9 @@ final class PodProblems {
         .flatMap(limits -> Optional.ofNullable(limits.get("memory")).stream())
         .filter(limit -> Quantity.getAmountInBytes(limit).compareTo(new BigDecimal(1 << 20)) < 0)
         .findFirst()
-        .map(
-            limit ->
-                "; its memory limit is %s, less than a mebibyte: use the unit Mi, as in 512Mi"
-                    .formatted(limit))
+        .map(limit ->
+            "; its memory limit is %s, less than a mebibyte: use the unit Mi, as in 512Mi"
+                .formatted(limit))
         .orElse("");
   }
 
@@ -192,22 +189,20 @@ final class PodProblems {
         .filter(condition -> condition.getType().equals("PodScheduled"))
         .filter(condition -> condition.getStatus().equals("False"))
         .filter(condition -> NO_PLACE.contains(String.valueOf(condition.getReason())))
-        .filter(
-            condition ->
-                !Readiness.isRecent(condition.getLastTransitionTime(), VOLUME_APPEARS_WITHIN, now))
+        .filter(condition ->
+            !Readiness.isRecent(condition.getLastTransitionTime(), VOLUME_APPEARS_WITHIN, now))
         .findFirst()
-        .map(
-            condition ->
-                new PodProblem(
-                    Kind.UNSCHEDULABLE,
-                    "pod %s cannot be scheduled: %s%s"
-                        .formatted(
-                            name,
-                            condition.getMessage(),
-                            events
-                                .unbound("data-" + name)
-                                .map(why -> "; claim data-%s: %s".formatted(name, why))
-                                .orElse(""))));
+        .map(condition ->
+            new PodProblem(
+                Kind.UNSCHEDULABLE,
+                "pod %s cannot be scheduled: %s%s"
+                    .formatted(
+                        name,
+                        condition.getMessage(),
+                        events
+                            .unbound("data-" + name)
+                            .map(why -> "; claim data-%s: %s".formatted(name, why))
+                            .orElse(""))));
   }
 
   private static Optional<PodProblem> container(

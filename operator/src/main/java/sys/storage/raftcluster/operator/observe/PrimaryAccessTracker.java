@@ -84,14 +84,13 @@ public final class PrimaryAccessTracker {
       return ObservedPrimary.NONE;
     }
     var failing = new HashMap<String, ObservedPrimary.Failure>();
-    found.failed.forEach(
-        (call, tries) -> {
-          if (tries.count >= AT_ONCE && tries.isRecent(now)) {
-            Duration pause = call.equals(ObservedPrimary.ROLE) ? ROLE_PAUSE : ACCESS_PAUSE;
-            failing.put(
-                call, new ObservedPrimary.Failure(tries.why, tries.last.plus(pause).isAfter(now)));
-          }
-        });
+    found.failed.forEach((call, tries) -> {
+      if (tries.count >= AT_ONCE && tries.isRecent(now)) {
+        Duration pause = call.equals(ObservedPrimary.ROLE) ? ROLE_PAUSE : ACCESS_PAUSE;
+        failing.put(
+            call, new ObservedPrimary.Failure(tries.why, tries.last.plus(pause).isAfter(now)));
+      }
+    });
     return new ObservedPrimary(found.access, failing);
   }
 

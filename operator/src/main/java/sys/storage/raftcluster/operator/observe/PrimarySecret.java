@@ -95,9 +95,8 @@ public final class PrimarySecret {
 
   private static Optional<Login> login(Secret secret) {
     return SecretTexts.line(secret, "username")
-        .flatMap(
-            user ->
-                SecretTexts.line(secret, "password").map(password -> new Login(user, password)));
+        .flatMap(user ->
+            SecretTexts.line(secret, "password").map(password -> new Login(user, password)));
   }
 
   private static Optional<String> text(Secret secret, String key) {

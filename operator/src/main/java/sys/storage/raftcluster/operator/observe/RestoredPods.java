@@ -42,12 +42,11 @@ final class RestoredPods {
    */
   static Optional<PodProblem> problem(Pod pod) {
     return PeerNamespaceCheck.elsewhere(pod.getSpec(), pod.getMetadata().getNamespace())
-        .map(
-            there ->
-                new PodProblem(
-                    PodProblem.Kind.MADE_ELSEWHERE,
-                    ("pod %s was restored from namespace %s and still looks for its peers there:"
-                            + " the operator is replacing it")
-                        .formatted(pod.getMetadata().getName(), there)));
+        .map(there ->
+            new PodProblem(
+                PodProblem.Kind.MADE_ELSEWHERE,
+                ("pod %s was restored from namespace %s and still looks for its peers there:"
+                        + " the operator is replacing it")
+                    .formatted(pod.getMetadata().getName(), there)));
   }
 }

@@ -37,10 +37,9 @@ final class SchedulingRules {
     Map<String, String> fields = Map.of("metadata.name", node.getMetadata().getName());
     return selector.getNodeSelectorTerms().stream()
         .filter(term -> !term.getMatchExpressions().isEmpty() || !term.getMatchFields().isEmpty())
-        .anyMatch(
-            term ->
-                term.getMatchExpressions().stream().allMatch(it -> holds(it, labels))
-                    && term.getMatchFields().stream().allMatch(it -> holds(it, fields)));
+        .anyMatch(term ->
+            term.getMatchExpressions().stream().allMatch(it -> holds(it, labels))
+                && term.getMatchFields().stream().allMatch(it -> holds(it, fields)));
   }
 
   private static boolean holds(NodeSelectorRequirement rule, Map<String, String> values) {

@@ -128,10 +128,8 @@ public final class TopologyCache {
         used.volumes().values().stream()
             .map(volume -> Optional.ofNullable(volume.getMetadata().getCreationTimestamp()));
     return Stream.concat(scheduled, created)
-        .anyMatch(
-            time ->
-                time.filter(it -> Instant.parse(it).plus(SURELY_LISTED).isBefore(listedAt))
-                    .isEmpty());
+        .anyMatch(time ->
+            time.filter(it -> Instant.parse(it).plus(SURELY_LISTED).isBefore(listedAt)).isEmpty());
   }
 
   /** An unreadable Node or volume would look lost. It concerns only the clusters that use it. */
@@ -152,16 +150,15 @@ public final class TopologyCache {
     Map<String, Instant> before = hostsMissed.getOrDefault(cluster, Map.of());
     var missed = new HashMap<String, Instant>();
     var located = new HashMap<String, ObservedVolume>();
-    volumes.forEach(
-        (claim, object) -> {
-          ObservedVolume volume = ObservedVolume.of(object, nodes);
-          if (volume.lacksHost()) {
-            Instant since = before.getOrDefault(claim, now);
-            missed.put(claim, since);
-            volume = volume.missedSince(since);
-          }
-          located.put(claim, volume);
-        });
+    volumes.forEach((claim, object) -> {
+      ObservedVolume volume = ObservedVolume.of(object, nodes);
+      if (volume.lacksHost()) {
+        Instant since = before.getOrDefault(claim, now);
+        missed.put(claim, since);
+        volume = volume.missedSince(since);
+      }
+      located.put(claim, volume);
+    });
     hostsMissed.put(cluster, missed);
     return located;
   }
@@ -178,10 +175,9 @@ public final class TopologyCache {
       if (claim.getStatus() != null && "Bound".equals(claim.getStatus().getPhase())) {
         String uid = claim.getMetadata().getUid();
         Optional.ofNullable(before.volumes().get(uid))
-            .or(
-                () ->
-                    Optional.ofNullable(claim.getSpec().getVolumeName())
-                        .flatMap(name -> ByName.get(client.persistentVolumes(), name)))
+            .or(() ->
+                Optional.ofNullable(claim.getSpec().getVolumeName())
+                    .flatMap(name -> ByName.get(client.persistentVolumes(), name)))
             .ifPresent(volume -> volumes.put(uid, volume));
       }
     }

@@ -54,11 +54,10 @@ public final class Authentication {
     return pending(situation)
         .filter(auth -> ownsUsers(situation) && !auth.postponed())
         .flatMap(auth -> auth.password().asOptional())
-        .flatMap(
-            password ->
-                situation.leader().auth().isPresent()
-                    ? Optional.of(new Action.SetRootPassword(situation.addressee(), password))
-                    : leaveEarlierLeader(situation));
+        .flatMap(password ->
+            situation.leader().auth().isPresent()
+                ? Optional.of(new Action.SetRootPassword(situation.addressee(), password))
+                : leaveEarlierLeader(situation));
   }
 
   /**
@@ -94,11 +93,9 @@ public final class Authentication {
   /** Returns what keeps {@code spec.auth} from taking effect, if a person has to fix it. */
   public static Optional<Action.Hold> obstacle(Situation situation) {
     return tooOld(situation)
-        .or(
-            () ->
-                pending(situation)
-                    .flatMap(
-                        auth -> ownsUsers(situation) ? ofPassword(auth) : openPrimary(situation)));
+        .or(() ->
+            pending(situation)
+                .flatMap(auth -> ownsUsers(situation) ? ofPassword(auth) : openPrimary(situation)));
   }
 
   private static Optional<Action.Hold> ofPassword(ObservedAuth auth) {
@@ -114,11 +111,10 @@ public final class Authentication {
         .flatMap(StandbyStatus::copying)
         .flatMap(StandbyStatus.Copying::delayMillis)
         .filter(_ -> situation.desired().standby() && situation.leader().auth().isPresent())
-        .map(
-            _ ->
-                refused(
-                    "a standby gets its users from its primary, where authentication is off:"
-                        + " enable it there, or remove spec.auth"));
+        .map(_ ->
+            refused(
+                "a standby gets its users from its primary, where authentication is off:"
+                    + " enable it there, or remove spec.auth"));
   }
 
   private static Optional<Action.Hold> tooOld(Situation situation) {
@@ -127,11 +123,10 @@ public final class Authentication {
         .workload()
         .auth()
         .filter(auth -> isTooOld(situation.seen(), auth))
-        .map(
-            _ ->
-                refused(
-                    "the members' release cannot enforce spec.auth, so the cluster may be open:"
-                        + " set spec.image to a release after 0.3.0"));
+        .map(_ ->
+            refused(
+                "the members' release cannot enforce spec.auth, so the cluster may be open:"
+                    + " set spec.image to a release after 0.3.0"));
   }
 
   private static Action.Hold refused(String text) {

@@ -73,17 +73,15 @@ final class ChangePreconditions {
     return Optional.of(
         situation
             .transferTarget(next)
-            .<Action>map(
-                target ->
-                    new Action.TransferLeader(
-                        situation.addressee(), target, true, situation.startsChange()))
-            .orElseGet(
-                () ->
-                    Action.Hold.asBefore(
-                        HoldReason.NO_TRANSFER_TARGET,
-                        ("the leader %s must be removed, but no remaining voter has caught up"
-                                + " with it yet")
-                            .formatted(situation.leader().member().name()))));
+            .<Action>map(target ->
+                new Action.TransferLeader(
+                    situation.addressee(), target, true, situation.startsChange()))
+            .orElseGet(() ->
+                Action.Hold.asBefore(
+                    HoldReason.NO_TRANSFER_TARGET,
+                    ("the leader %s must be removed, but no remaining voter has caught up"
+                            + " with it yet")
+                        .formatted(situation.leader().member().name()))));
   }
 
   /** Applies the rate limit, which delays the start of a change but never its later steps. */
@@ -102,13 +100,12 @@ final class ChangePreconditions {
         .flatMap(Optional::stream)
         .max(Comparator.naturalOrder())
         .filter(time -> time.isAfter(situation.now()))
-        .map(
-            time ->
-                Action.Hold.atRest(
-                    HoldReason.RATE_LIMITED,
-                    ("the next membership change starts at %s: spec.reconfig allows one every %d s,"
-                            + " and none within %d s after the last has ended")
-                        .formatted(time, Math.max(1, interval.toSeconds()), cooldown.toSeconds())));
+        .map(time ->
+            Action.Hold.atRest(
+                HoldReason.RATE_LIMITED,
+                ("the next membership change starts at %s: spec.reconfig allows one every %d s,"
+                        + " and none within %d s after the last has ended")
+                    .formatted(time, Math.max(1, interval.toSeconds()), cooldown.toSeconds())));
   }
 
   /**

@@ -89,12 +89,11 @@ final class ChangeRules {
         .filter(ObservedPod::terminating)
         .filter(pod -> Situation.named(situation.configuration().members(), pod.name()).isPresent())
         .findFirst()
-        .map(
-            pod ->
-                Action.Hold.asBefore(
-                    HoldReason.WAITING_FOR_PODS,
-                    "pod %s was deleted and will be recreated as soon as it has terminated"
-                        .formatted(pod.name())));
+        .map(pod ->
+            Action.Hold.asBefore(
+                HoldReason.WAITING_FOR_PODS,
+                "pod %s was deleted and will be recreated as soon as it has terminated"
+                    .formatted(pod.name())));
   }
 
   private static boolean acts(Action action) {

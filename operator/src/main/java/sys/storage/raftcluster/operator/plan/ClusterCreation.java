@@ -36,11 +36,10 @@ final class ClusterCreation {
     // Claims that predate this RaftCluster may hold an existing cluster, so wait for their nodes to
     // report first.
     return formerData(desired, seen)
-        .or(
-            () ->
-                seen.recorded().clusterId().isEmpty()
-                    ? Optional.of(new Action.RecordClusterId(Optional.empty()))
-                    : Optional.of(bootstrap(desired, seen)));
+        .or(() ->
+            seen.recorded().clusterId().isEmpty()
+                ? Optional.of(new Action.RecordClusterId(Optional.empty()))
+                : Optional.of(bootstrap(desired, seen)));
   }
 
   private static boolean belongsToACluster(Observation seen) {
@@ -91,11 +90,10 @@ final class ClusterCreation {
             new Action.Addressee(
                 name, pod.address().orElse(""), seen.recorded().clusterId().orElseThrow(), 0);
         yield StandbyTransition.beforeBootstrap(desired, seen, pod, first, blank)
-            .orElseGet(
-                () ->
-                    desired.restores()
-                        ? new Action.Restore(first, blank.member().id())
-                        : new Action.Bootstrap(first, blank.member().id()));
+            .orElseGet(() ->
+                desired.restores()
+                    ? new Action.Restore(first, blank.member().id())
+                    : new Action.Bootstrap(first, blank.member().id()));
       }
       case LookupResult.Value<NodeStatus> _ when pod.terminating() ->
           waiting(name, "its claim was deleted");

@@ -43,25 +43,23 @@ public final class CopiedVolumes {
       return Optional.empty();
     }
     return latest(seen)
-        .flatMap(
-            node ->
-                node.copy()
-                    .map(
-                        copy ->
-                            ("the volumes are copies from Raft cluster %1$s in namespace %2$s, so"
-                                    + " their members stay inactive.%6$s To turn the copies into an"
-                                    + " independent cluster, run: kubectl annotate -n %3$s"
-                                    + " raftcluster %4$s storage.sys/force-new-cluster=%5$s/%1$s")
-                                .formatted(
-                                    node.clusterId().map(UUID::toString).orElse("none"),
-                                    copy.home(),
-                                    copy.here(),
-                                    desired.names().cluster(),
-                                    node.member().name(),
-                                    notCompared(seen, node)
-                                        + (desired.standby()
-                                            ? " The field " + REMOVE_PRIMARY + "."
-                                            : ""))));
+        .flatMap(node ->
+            node.copy()
+                .map(copy ->
+                    ("the volumes are copies from Raft cluster %1$s in namespace %2$s, so"
+                            + " their members stay inactive.%6$s To turn the copies into an"
+                            + " independent cluster, run: kubectl annotate -n %3$s"
+                            + " raftcluster %4$s storage.sys/force-new-cluster=%5$s/%1$s")
+                        .formatted(
+                            node.clusterId().map(UUID::toString).orElse("none"),
+                            copy.home(),
+                            copy.here(),
+                            desired.names().cluster(),
+                            node.member().name(),
+                            notCompared(seen, node)
+                                + (desired.standby()
+                                    ? " The field " + REMOVE_PRIMARY + "."
+                                    : ""))));
   }
 
   /**

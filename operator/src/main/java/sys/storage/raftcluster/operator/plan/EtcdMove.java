@@ -20,12 +20,11 @@ public final class EtcdMove {
   /** Whether the leader reports a switch that is neither complete nor completely undone. */
   public static boolean isSwitching(Observation seen) {
     return status(seen)
-        .filter(
-            it ->
-                it.copying()
-                    .flatMap(Copying::etcd)
-                    .filter(etcd -> isPromoting(it) || !etcd.step().equals(EtcdSwitch.NONE))
-                    .isPresent())
+        .filter(it ->
+            it.copying()
+                .flatMap(Copying::etcd)
+                .filter(etcd -> isPromoting(it) || !etcd.step().equals(EtcdSwitch.NONE))
+                .isPresent())
         .isPresent();
   }
 
@@ -69,11 +68,10 @@ public final class EtcdMove {
   static Optional<Action.Hold> refusal(Observation seen) {
     return StandbyTransition.leader(seen)
         .filter(leader -> isAsked(seen) && hasOwnData(leader))
-        .map(
-            _ ->
-                Action.Hold.atRest(
-                    HoldReason.CANNOT_FOLLOW_ETCD,
-                    "the cluster has already taken over, or has data of its own, so it does not follow etcd: remove spec.replicaOf. To return to etcd, use raft-node export"));
+        .map(_ ->
+            Action.Hold.atRest(
+                HoldReason.CANNOT_FOLLOW_ETCD,
+                "the cluster has already taken over, or has data of its own, so it does not follow etcd: remove spec.replicaOf. To return to etcd, use raft-node export"));
   }
 
   /** Keeps the members running while etcd may depend on them to get its writes back. */

@@ -81,13 +81,11 @@ final class Evictions {
     Set<MemberId> live = situation.live();
     return situation.configuration().members().stream()
         .filter(situation.configuration()::isVoter)
-        .filter(
-            voter ->
-                seen.podOf(voter)
-                    .filter(Evictions::countsAsAvailable)
-                    .filter(
-                        pod -> !live.contains(voter) || MemberPodLifecycle.endsItsDisk(seen, pod))
-                    .isPresent())
+        .filter(voter ->
+            seen.podOf(voter)
+                .filter(Evictions::countsAsAvailable)
+                .filter(pod -> !live.contains(voter) || MemberPodLifecycle.endsItsDisk(seen, pod))
+                .isPresent())
         .collect(Collectors.toSet());
   }
 

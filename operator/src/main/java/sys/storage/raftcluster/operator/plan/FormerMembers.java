@@ -49,20 +49,16 @@ final class FormerMembers {
             Stream.concat(
                 claims(situation).map(ObservedClaim::uid),
                 replicaPods(situation).map(ObservedPod::uid)))
-        .or(
-            () ->
-                select(
-                    situation.desired(),
-                    mayRun(situation) ? Optional.of(servingMember(situation)) : Optional.empty()))
+        .or(() ->
+            select(
+                situation.desired(),
+                mayRun(situation) ? Optional.of(servingMember(situation)) : Optional.empty()))
         .or(() -> claims(situation).flatMap(claim -> fence(situation, claim).stream()).findFirst())
-        .or(
-            () ->
-                replicaPods(situation)
-                    .findFirst()
-                    .map(
-                        pod ->
-                            MemberPodLifecycle.deletePod(
-                                pod, "its data belongs to the former cluster")));
+        .or(() ->
+            replicaPods(situation)
+                .findFirst()
+                .map(pod ->
+                    MemberPodLifecycle.deletePod(pod, "its data belongs to the former cluster")));
   }
 
   /** The claims that may hold a former member. */
@@ -160,14 +156,11 @@ final class FormerMembers {
         .seen()
         .node(claim.ordinal())
         .filter(node -> node.state().equals(NodeStatus.ACTIVE))
-        .filter(
-            node ->
-                node.featureLevel()
-                    .filter(level -> FeatureLevel.FENCED_MEMBERS.isActiveAt(level.highest()))
-                    .isPresent())
-        .map(
-            node ->
-                new Action.Fence(
-                    situation.addressee(node), node.member().id(), situation.clusterId()));
+        .filter(node ->
+            node.featureLevel()
+                .filter(level -> FeatureLevel.FENCED_MEMBERS.isActiveAt(level.highest()))
+                .isPresent())
+        .map(node ->
+            new Action.Fence(situation.addressee(node), node.member().id(), situation.clusterId()));
   }
 }

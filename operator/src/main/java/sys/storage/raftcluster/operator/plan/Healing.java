@@ -117,18 +117,16 @@ public final class Healing {
           "healing waits until all voters are healthy and on uncordoned nodes");
     }
     return claimToMove(situation, delay.get())
-        .map(
-            claim ->
-                replace(
-                    situation,
-                    claim,
-                    new HealingAttempt("crowding", spread(situation).crowding(), claim.uid()),
-                    "too many voters share one Kubernetes node or zone"))
-        .orElseGet(
-            () ->
-                new Decision.Wait(
-                    "healing waits for a better Kubernetes node that has been ready for %d s"
-                        .formatted(delay.get().toSeconds())));
+        .map(claim ->
+            replace(
+                situation,
+                claim,
+                new HealingAttempt("crowding", spread(situation).crowding(), claim.uid()),
+                "too many voters share one Kubernetes node or zone"))
+        .orElseGet(() ->
+            new Decision.Wait(
+                "healing waits for a better Kubernetes node that has been ready for %d s"
+                    .formatted(delay.get().toSeconds())));
   }
 
   private static Decision replace(
@@ -140,10 +138,8 @@ public final class Healing {
     if (claim.terminating()) {
       return MemberReplacement.deleteClaimThenPod(situation, claim, cause)
           .<Decision>map(Decision.Proceed::new)
-          .orElseGet(
-              () ->
-                  new Decision.Wait(
-                      "healing waits until claim %s is gone".formatted(claim.name())));
+          .orElseGet(() ->
+              new Decision.Wait("healing waits until claim %s is gone".formatted(claim.name())));
     }
     if (claim.inherited()) {
       return new Decision.Wait("healing keeps a claim that is older than the RaftCluster");
@@ -185,13 +181,12 @@ public final class Healing {
         .healing()
         .filter(_ -> isCalm(situation))
         .filter(_ -> delay(situation).flatMap(delay -> claimToMove(situation, delay)).isEmpty())
-        .map(
-            _ ->
-                new Action.Annotate(
-                    Annotations.HEALING,
-                    Optional.empty(),
-                    ProgressReason.HEALING_ENDS,
-                    "all voters are healthy, and none is to be moved"));
+        .map(_ ->
+            new Action.Annotate(
+                Annotations.HEALING,
+                Optional.empty(),
+                ProgressReason.HEALING_ENDS,
+                "all voters are healthy, and none is to be moved"));
   }
 
   /** The claim of the follower whose move lowers the crowding most; empty if no move lowers it. */
@@ -240,10 +235,9 @@ public final class Healing {
   /** Whether all voters are healthy, and no drain is about to evict one of them. */
   private static boolean isCalm(Situation situation) {
     return situation.configuration().voters().stream()
-        .allMatch(
-            voter ->
-                isHealthy(situation, voter)
-                    && !situation.seen().topology().isOnLeavingNode(voter.name()));
+        .allMatch(voter ->
+            isHealthy(situation, voter)
+                && !situation.seen().topology().isOnLeavingNode(voter.name()));
   }
 
   private static boolean isHealthy(Situation situation, MemberId voter) {

@@ -55,14 +55,13 @@ public final class Hibernation {
     return seen.pods().values().stream()
         .filter(pod -> MemberPodLifecycle.endsItsDisk(seen, pod))
         .findFirst()
-        .<Action>map(
-            pod ->
-                Action.Hold.atRest(
-                    HoldReason.HIBERNATION_REFUSED,
-                    ("the claim of %s was deleted, so stopping its pod would delete its volume:"
-                            + " set spec.replicas back so that the operator replaces the member"
-                            + " first")
-                        .formatted(pod.name())))
+        .<Action>map(pod ->
+            Action.Hold.atRest(
+                HoldReason.HIBERNATION_REFUSED,
+                ("the claim of %s was deleted, so stopping its pod would delete its volume:"
+                        + " set spec.replicas back so that the operator replaces the member"
+                        + " first")
+                    .formatted(pod.name())))
         .orElseGet(() -> new Action.Scale(seen.workload().replicas().orElse(0), 0));
   }
 

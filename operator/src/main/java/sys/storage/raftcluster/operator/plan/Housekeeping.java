@@ -59,9 +59,8 @@ final class Housekeeping {
         .filter(claim -> !claim.terminating() && !claim.inherited())
         .filter(claim -> !situation.seen().pods().containsKey(claim.ordinal()))
         .findFirst()
-        .map(
-            claim ->
-                new Action.DeleteClaim(
-                    claim.name(), claim.uid(), "its member was removed and its pod is gone"));
+        .map(claim ->
+            new Action.DeleteClaim(
+                claim.name(), claim.uid(), "its member was removed and its pod is gone"));
   }
 }

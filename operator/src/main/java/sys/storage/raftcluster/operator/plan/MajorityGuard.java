@@ -121,11 +121,9 @@ final class MajorityGuard {
     return seen.leader()
         .asOptional()
         .map(leader -> endsMajority(new Situation(desired, seen, leader, now), loss))
-        .orElseGet(
-            () ->
-                seen.recorded().bootstrapped()
-                    && loss.ordinals().stream()
-                        .anyMatch(it -> mayVoteNext(seen, it, loss.disks())));
+        .orElseGet(() ->
+            seen.recorded().bootstrapped()
+                && loss.ordinals().stream().anyMatch(it -> mayVoteNext(seen, it, loss.disks())));
   }
 
   private static boolean endsMajority(Situation situation, Loss loss) {
@@ -137,11 +135,9 @@ final class MajorityGuard {
             .collect(Collectors.toSet());
     return QuorumArithmetic.active(situation.configuration())
         .filter(voters -> loss.disks() || voters.size() > QuorumArithmetic.FEW)
-        .filter(
-            voters ->
-                voters.stream()
-                    .anyMatch(
-                        it -> names.contains(it.name()) && (loss.disks() || live.contains(it))))
+        .filter(voters ->
+            voters.stream()
+                .anyMatch(it -> names.contains(it.name()) && (loss.disks() || live.contains(it))))
         .anyMatch(voters -> !QuorumArithmetic.holds(voters, remaining));
   }
 

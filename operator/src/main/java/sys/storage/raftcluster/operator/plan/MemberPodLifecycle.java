@@ -42,12 +42,10 @@ final class MemberPodLifecycle {
         && seen.leader()
             .asOptional()
             .map(status -> status.configuration().configuration())
-            .map(
-                configuration ->
-                    configuration.members().stream()
-                        .anyMatch(
-                            member ->
-                                configuration.isVoter(member) && member.name().equals(pod.name())))
+            .map(configuration ->
+                configuration.members().stream()
+                    .anyMatch(member ->
+                        configuration.isVoter(member) && member.name().equals(pod.name())))
             .orElseGet(() -> seen.recorded().bootstrapped() || seen.latest().isPresent());
   }
 

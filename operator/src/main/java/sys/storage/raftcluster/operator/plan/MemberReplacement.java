@@ -105,11 +105,10 @@ final class MemberReplacement {
   private static Action bind(Situation situation, String name) {
     return memberNamed(situation, name)
         .map(member -> bind(situation, member))
-        .orElseGet(
-            () ->
-                refused(
-                    "%s is not a member; the members are %s: correct or remove the annotation"
-                        .formatted(name, Situation.names(situation.configuration().members()))));
+        .orElseGet(() ->
+            refused(
+                "%s is not a member; the members are %s: correct or remove the annotation"
+                    .formatted(name, Situation.names(situation.configuration().members()))));
   }
 
   private static Action bind(Situation situation, MemberId member) {
@@ -222,12 +221,11 @@ final class MemberReplacement {
         .filter(other -> !other.equals(member))
         .filter(other -> hasLostItsDisk(situation, other))
         .findFirst()
-        .map(
-            other ->
-                Action.Hold.asBefore(
-                    HoldReason.REPLACEMENT_DEFERRED,
-                    "%s will be replaced after %s, which already has an empty disk"
-                        .formatted(member.name(), other.name())));
+        .map(other ->
+            Action.Hold.asBefore(
+                HoldReason.REPLACEMENT_DEFERRED,
+                "%s will be replaced after %s, which already has an empty disk"
+                    .formatted(member.name(), other.name())));
   }
 
   /**
@@ -279,13 +277,12 @@ final class MemberReplacement {
             .transferTarget(situation.configuration().voters())
             .<Action>map(
                 target -> new Action.TransferLeader(situation.addressee(), target, false, false))
-            .orElseGet(
-                () ->
-                    Action.Hold.asBefore(
-                        HoldReason.NO_TRANSFER_TARGET,
-                        ("the leader %s must be replaced, but no other voter has caught up with"
-                                + " it yet")
-                            .formatted(member.name()))));
+            .orElseGet(() ->
+                Action.Hold.asBefore(
+                    HoldReason.NO_TRANSFER_TARGET,
+                    ("the leader %s must be replaced, but no other voter has caught up with"
+                            + " it yet")
+                        .formatted(member.name()))));
   }
 
   /** The voter with a lost claim that is to be replaced first. */

@@ -158,20 +158,17 @@ final class MembershipChange {
       return Optional.empty();
     }
     return situation.desiredOrdinals().stream()
-        .<MemberId>mapMulti(
-            (state, blank) -> {
-              if (state instanceof MemberJoinState.Blank(int _, MemberId member)) {
-                blank.accept(member);
-              }
-            })
+        .<MemberId>mapMulti((state, blank) -> {
+          if (state instanceof MemberJoinState.Blank(int _, MemberId member)) {
+            blank.accept(member);
+          }
+        })
         .findFirst()
-        .map(
-            member ->
-                ChangePreconditions.tooEarly(situation)
-                    .orElseGet(
-                        () ->
-                            new Action.AddLearner(
-                                situation.addressee(), member, situation.startsChange())));
+        .map(member ->
+            ChangePreconditions.tooEarly(situation)
+                .orElseGet(() ->
+                    new Action.AddLearner(
+                        situation.addressee(), member, situation.startsChange())));
   }
 
   private static Optional<Action> catchUp(Situation situation) {
@@ -196,10 +193,8 @@ final class MembershipChange {
     }
     return Optional.of(
         UpdateOrder.updateFirst(situation)
-            .or(
-                () ->
-                    ChangePreconditions.refused(
-                        situation, next, situation.configuration().learners()))
+            .or(() ->
+                ChangePreconditions.refused(situation, next, situation.configuration().learners()))
             .or(() -> ChangePreconditions.tooEarly(situation))
             .or(() -> confirmCaughtUp(situation, next))
             .or(() -> ChangePreconditions.transferLeader(situation, next))

@@ -60,25 +60,23 @@ final class NextVoters {
   static Optional<String> missing(Situation situation) {
     String text =
         situation.desiredOrdinals().stream()
-            .<String>mapMulti(
-                (state, clause) -> {
-                  String name = situation.desired().names().pod(state.ordinal());
-                  switch (state) {
-                    case MemberJoinState.Voting _, MemberJoinState.Ready _ -> {}
-                    case MemberJoinState.CatchingUp(int _, MemberId _, boolean active) ->
-                        clause.accept(
-                            name
-                                + (active
-                                    ? " is catching up"
-                                    : " is a learner that is not responding"));
-                    case MemberJoinState.Blank _ -> clause.accept(name + " is not a member yet");
-                    case MemberJoinState.Stale _ -> clause.accept(name + " holds stale data");
-                    case MemberJoinState.Foreign _ ->
-                        clause.accept(name + " holds data of another cluster");
-                    case MemberJoinState.Absent(int _, String why) ->
-                        clause.accept(name + ": " + why);
-                  }
-                })
+            .<String>mapMulti((state, clause) -> {
+              String name = situation.desired().names().pod(state.ordinal());
+              switch (state) {
+                case MemberJoinState.Voting _, MemberJoinState.Ready _ -> {}
+                case MemberJoinState.CatchingUp(int _, MemberId _, boolean active) ->
+                    clause.accept(
+                        name
+                            + (active
+                                ? " is catching up"
+                                : " is a learner that is not responding"));
+                case MemberJoinState.Blank _ -> clause.accept(name + " is not a member yet");
+                case MemberJoinState.Stale _ -> clause.accept(name + " holds stale data");
+                case MemberJoinState.Foreign _ ->
+                    clause.accept(name + " holds data of another cluster");
+                case MemberJoinState.Absent(int _, String why) -> clause.accept(name + ": " + why);
+              }
+            })
             .collect(joining("; "));
     return text.isEmpty() ? Optional.empty() : Optional.of("waiting: " + text);
   }

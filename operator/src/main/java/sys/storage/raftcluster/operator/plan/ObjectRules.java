@@ -67,15 +67,12 @@ final class ObjectRules {
     return Stream.of(
             ManagedObject.STATEFUL_SET, ManagedObject.ADMIN_SECRET, ManagedObject.PEER_SERVICE)
         .filter(taken::containsKey)
-        .filter(
-            managedObject ->
-                managedObject != ManagedObject.PEER_SERVICE || !seen.recorded().bootstrapped())
+        .filter(managedObject ->
+            managedObject != ManagedObject.PEER_SERVICE || !seen.recorded().bootstrapped())
         .findFirst()
-        .map(
-            managedObject ->
-                Action.Hold.asBefore(
-                    HoldReason.NAME_TAKEN,
-                    HoldReason.nameTaken(List.of(taken.get(managedObject)))));
+        .map(managedObject ->
+            Action.Hold.asBefore(
+                HoldReason.NAME_TAKEN, HoldReason.nameTaken(List.of(taken.get(managedObject)))));
   }
 
   private static Optional<Action> objects(DesiredState desired, Observation seen) {

@@ -39,12 +39,11 @@ public final class Planner {
   public static Action plan(DesiredState desired, Observation seen, Instant now) {
     if (desired.paused()) {
       return ClaimMaintenance.free(seen)
-          .orElseGet(
-              () ->
-                  Action.Hold.asBefore(
-                      HoldReason.PAUSED,
-                      "spec.paused is true: the operator changes nothing until it is set to"
-                          + " false"));
+          .orElseGet(() ->
+              Action.Hold.asBefore(
+                  HoldReason.PAUSED,
+                  "spec.paused is true: the operator changes nothing until it is set to"
+                      + " false"));
     }
     return unpaused(desired, seen, now);
   }
@@ -66,14 +65,13 @@ public final class Planner {
   private static Action members(DesiredState desired, Observation seen, Instant now) {
     return PodRules.next(desired, seen, now)
         .or(() -> QuorumRules.startOrStop(desired, seen))
-        .orElseGet(
-            () ->
-                switch (seen.leader()) {
-                  case LookupResult.Unreachable<NodeStatus>(String why) ->
-                      QuorumRules.leaderless(desired, seen, now, why);
-                  case LookupResult.Value<NodeStatus>(NodeStatus leader) ->
-                      led(new Situation(desired, seen, leader, now));
-                });
+        .orElseGet(() ->
+            switch (seen.leader()) {
+              case LookupResult.Unreachable<NodeStatus>(String why) ->
+                  QuorumRules.leaderless(desired, seen, now, why);
+              case LookupResult.Value<NodeStatus>(NodeStatus leader) ->
+                  led(new Situation(desired, seen, leader, now));
+            });
   }
 
   private static Action led(Situation situation) {

@@ -90,13 +90,12 @@ final class PodRules {
         .filter(pod -> isBroken(seen, pod) && !MajorityGuard.needs(desired, seen, now, pod))
         .filter(pod -> !MemberPodLifecycle.endsItsDisk(seen, pod))
         .findFirst()
-        .map(
-            pod ->
-                MemberPodLifecycle.restart(
-                    seen,
-                    pod,
-                    "it has not become ready, and the pod template has changed since it was"
-                        + " created"));
+        .map(pod ->
+            MemberPodLifecycle.restart(
+                seen,
+                pod,
+                "it has not become ready, and the pod template has changed since it was"
+                    + " created"));
   }
 
   private static boolean isBroken(Observation seen, ObservedPod pod) {

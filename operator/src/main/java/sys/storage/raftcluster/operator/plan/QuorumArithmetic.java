@@ -57,9 +57,8 @@ public final class QuorumArithmetic {
     var others = new HashSet<>(healthy);
     others.remove(member);
     return active(configuration)
-        .allMatch(
-            voters ->
-                healthy.containsAll(voters) && (voters.size() <= FEW || holds(voters, others)));
+        .allMatch(voters ->
+            healthy.containsAll(voters) && (voters.size() <= FEW || holds(voters, others)));
   }
 
   /**
@@ -68,9 +67,8 @@ public final class QuorumArithmetic {
    */
   public static int tolerance(Configuration configuration, Set<MemberId> healthy) {
     return active(configuration)
-        .mapToInt(
-            voters ->
-                (int) voters.stream().filter(healthy::contains).count() - majority(voters.size()))
+        .mapToInt(voters ->
+            (int) voters.stream().filter(healthy::contains).count() - majority(voters.size()))
         .map(spare -> Math.max(0, spare))
         .min()
         .orElse(0);
@@ -96,15 +94,13 @@ public final class QuorumArithmetic {
       return unnoticed.isEmpty() ? 1 : 0;
     }
     return active(configuration)
-        .mapToInt(
-            voters ->
-                maxUnavailable(voters.size())
-                    - (int)
-                        voters.stream()
-                            .filter(
-                                voter ->
-                                    unnoticed.contains(voter) || succeeded(configuration, voter))
-                            .count())
+        .mapToInt(voters ->
+            maxUnavailable(voters.size())
+                - (int)
+                    voters.stream()
+                        .filter(
+                            voter -> unnoticed.contains(voter) || succeeded(configuration, voter))
+                        .count())
         .map(allowed -> Math.max(0, allowed))
         .min()
         .orElse(0);

@@ -64,12 +64,9 @@ public final class QuorumLossRecovery {
     }
     String text = command.current().orElseThrow();
     return RecoveryRequest.parse(text)
-        .map(
-            request ->
-                rule.apply(request)
-                    .map(
-                        step ->
-                            isWithdrawn(desired, seen, request, step) ? command.withdraw() : step))
+        .map(request ->
+            rule.apply(request)
+                .map(step -> isWithdrawn(desired, seen, request, step) ? command.withdraw() : step))
         .orElseGet(() -> Optional.of(nonsense(text)));
   }
 
@@ -79,10 +76,9 @@ public final class QuorumLossRecovery {
         .request()
         .flatMap(RecoveryRequest::parse)
         .filter(request -> seen.recorded().clusterId().equals(Optional.of(request.clusterId())))
-        .flatMap(
-            _ ->
-                refused(
-                    "the request has expired, because the cluster had a leader after it was made: remove the annotation from the manifest, and add it again only if the majority is lost for good"));
+        .flatMap(_ ->
+            refused(
+                "the request has expired, because the cluster had a leader after it was made: remove the annotation from the manifest, and add it again only if the majority is lost for good"));
   }
 
   /**
@@ -201,24 +197,22 @@ public final class QuorumLossRecovery {
       return refused(CopiedVolumes.REMOVE_PRIMARY);
     }
     return majority(seen, request.clusterId())
-        .flatMap(
-            alive ->
-                refused(
-                    ("a majority of the voters is reachable (%s) and can elect a leader without"
-                            + " recovery: remove the annotation, and check what prevents the"
-                            + " election")
-                        .formatted(alive)))
+        .flatMap(alive ->
+            refused(
+                ("a majority of the voters is reachable (%s) and can elect a leader without"
+                        + " recovery: remove the annotation, and check what prevents the"
+                        + " election")
+                    .formatted(alive)))
         .or(() -> outOfReach(seen, request))
         .or(() -> otherThatWentOn(seen, request));
   }
 
   private static Optional<Action> serviceNotWritten(DesiredState desired, Observation seen) {
     return Optional.ofNullable(seen.workload().givenUp().get(ManagedObject.CLIENT_SERVICE))
-        .flatMap(
-            pause ->
-                refused(
-                    "Service %s must exclude the former members first, but the operator cannot change it (%s): stop whatever refuses or reverts the change; the operator retries every minute"
-                        .formatted(desired.names().clientService(), pause.why())));
+        .flatMap(pause ->
+            refused(
+                "Service %s must exclude the former members first, but the operator cannot change it (%s): stop whatever refuses or reverts the change; the operator retries every minute"
+                    .formatted(desired.names().clientService(), pause.why())));
   }
 
   private static Optional<Action> survivorObjection(
@@ -263,12 +257,11 @@ public final class QuorumLossRecovery {
         .map(node -> node.member().name())
         .filter(name -> !name.equals(request.member()))
         .findFirst()
-        .flatMap(
-            other ->
-                refused(
-                    ("%1$s already started a new cluster because of an earlier request: repeat"
-                            + " that request (%1$s/%2$s), or delete its pod and claim first")
-                        .formatted(other, request.clusterId())));
+        .flatMap(other ->
+            refused(
+                ("%1$s already started a new cluster because of an earlier request: repeat"
+                        + " that request (%1$s/%2$s), or delete its pod and claim first")
+                    .formatted(other, request.clusterId())));
   }
 
   /**
@@ -301,12 +294,11 @@ public final class QuorumLossRecovery {
         .map(ObservedPod::name)
         .filter(name -> !name.equals(request.member()))
         .findFirst()
-        .flatMap(
-            ready ->
-                refused(
-                    ("%s is ready, so it has a leader and only the operator cannot reach it:"
-                            + " check the connection from the operator, or remove the annotation")
-                        .formatted(ready)));
+        .flatMap(ready ->
+            refused(
+                ("%s is ready, so it has a leader and only the operator cannot reach it:"
+                        + " check the connection from the operator, or remove the annotation")
+                    .formatted(ready)));
   }
 
   /**
@@ -437,22 +429,19 @@ public final class QuorumLossRecovery {
             .toList();
     return loss(situation)
         .filter(_ -> situation.desired().retainStorage() && !claims.isEmpty())
-        .map(
-            loss ->
-                Action.Hold.asBefore(
-                    HoldReason.FOREIGN_DATA,
-                    "%s. The former members get no client traffic, and retainStorage keeps their disks: delete the claims %s so that new members can join"
-                        .formatted(loss, String.join(", ", claims))));
+        .map(loss ->
+            Action.Hold.asBefore(
+                HoldReason.FOREIGN_DATA,
+                "%s. The former members get no client traffic, and retainStorage keeps their disks: delete the claims %s so that new members can join"
+                    .formatted(loss, String.join(", ", claims))));
   }
 
   /** The former members' claims at the ordinals that the new cluster needs. */
   private static List<ObservedClaim> inTheWay(Situation situation) {
     List<Integer> blocked =
         situation.desiredOrdinals().stream()
-            .filter(
-                state ->
-                    state instanceof MemberJoinState.Absent
-                        || state instanceof MemberJoinState.Foreign)
+            .filter(state ->
+                state instanceof MemberJoinState.Absent || state instanceof MemberJoinState.Foreign)
             .map(MemberJoinState::ordinal)
             .toList();
     return FormerMembers.claims(situation)
@@ -472,17 +461,13 @@ public final class QuorumLossRecovery {
         .current()
         .flatMap(RecoveryRequest::parse)
         .filter(request -> newClusterId(request).equals(Optional.of(situation.clusterId())))
-        .map(
-            request -> {
-              RecoveryRequest.Binding binding = request.binding().orElseThrow();
-              return ("%s continues alone from index %d of term %d: any writes that Raft cluster %s"
-                      + " acknowledged but this member did not receive are lost")
-                  .formatted(
-                      request.member(),
-                      binding.lastIndex(),
-                      binding.lastTerm(),
-                      request.clusterId());
-            });
+        .map(request -> {
+          RecoveryRequest.Binding binding = request.binding().orElseThrow();
+          return ("%s continues alone from index %d of term %d: any writes that Raft cluster %s"
+                  + " acknowledged but this member did not receive are lost")
+              .formatted(
+                  request.member(), binding.lastIndex(), binding.lastTerm(), request.clusterId());
+        });
   }
 
   private static Action nonsense(String text) {

@@ -62,19 +62,17 @@ final class ReadReplicas {
   private static Optional<Action> replace(Situation situation) {
     return situation.seen().readReplicas().stream()
         .filter(replica -> !replica.pod().terminating())
-        .filter(
-            replica ->
-                replica
-                    .node()
-                    .asOptional()
-                    .filter(node -> !node.state().equals(NodeStatus.BLANK))
-                    .filter(node -> !follows(situation, node))
-                    .isPresent())
+        .filter(replica ->
+            replica
+                .node()
+                .asOptional()
+                .filter(node -> !node.state().equals(NodeStatus.BLANK))
+                .filter(node -> !follows(situation, node))
+                .isPresent())
         .findFirst()
-        .map(
-            replica ->
-                MemberPodLifecycle.deletePod(
-                    replica.pod(), "its data does not belong to this cluster"));
+        .map(replica ->
+            MemberPodLifecycle.deletePod(
+                replica.pod(), "its data does not belong to this cluster"));
   }
 
   /** Frees the name of a stranded pod. Its successor has another disk, and so is another member. */
@@ -82,10 +80,9 @@ final class ReadReplicas {
     Map<String, String> stranded = situation.seen().topology().stranded();
     return situation.seen().readReplicas().stream()
         .map(ObservedReplica::pod)
-        .flatMap(
-            pod ->
-                Stream.ofNullable(stranded.get(pod.uid()))
-                    .<Action>map(why -> new Action.ForceDeletePod(pod.name(), pod.uid(), why)))
+        .flatMap(pod ->
+            Stream.ofNullable(stranded.get(pod.uid()))
+                .<Action>map(why -> new Action.ForceDeletePod(pod.name(), pod.uid(), why)))
         .findFirst();
   }
 

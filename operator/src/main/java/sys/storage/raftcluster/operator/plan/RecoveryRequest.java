@@ -57,13 +57,12 @@ record RecoveryRequest(String member, UUID clusterId, Optional<Binding> binding)
     }
     Optional<Binding> binding =
         Optional.ofNullable(matcher.group(3))
-            .map(
-                incarnation ->
-                    new Binding(
-                        UUID.fromString(incarnation),
-                        Long.parseLong(matcher.group(4)),
-                        Long.parseLong(matcher.group(5)),
-                        claims(matcher.group(6))));
+            .map(incarnation ->
+                new Binding(
+                    UUID.fromString(incarnation),
+                    Long.parseLong(matcher.group(4)),
+                    Long.parseLong(matcher.group(5)),
+                    claims(matcher.group(6))));
     return Optional.of(
         new RecoveryRequest(matcher.group(1), UUID.fromString(matcher.group(2)), binding));
   }

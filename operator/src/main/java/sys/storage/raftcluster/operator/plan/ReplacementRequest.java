@@ -34,11 +34,10 @@ record ReplacementRequest(String member, Optional<Disk> disk) {
     }
     Optional<Disk> disk =
         Optional.ofNullable(matcher.group(2))
-            .map(
-                incarnation ->
-                    new Disk(
-                        UUID.fromString(incarnation),
-                        Optional.of(matcher.group(3)).filter(uid -> !uid.equals(NO_CLAIM))));
+            .map(incarnation ->
+                new Disk(
+                    UUID.fromString(incarnation),
+                    Optional.of(matcher.group(3)).filter(uid -> !uid.equals(NO_CLAIM))));
     return Optional.of(new ReplacementRequest(matcher.group(1), disk));
   }
 

@@ -29,31 +29,29 @@ final class RollingUpdate {
         .min(
             Comparator.<ObservedPod>comparingInt(pod -> rank(situation, pod))
                 .thenComparing(pod -> isNeeded(situation, pod)))
-        .map(
-            pod -> {
-              Optional<MemberId> member = member(configuration, pod);
-              var caughtUp = situation.caughtUp();
-              boolean allowed =
-                  member
-                      .map(id -> QuorumArithmetic.mayRestart(configuration, caughtUp, id))
-                      .orElse(true);
-              if (!allowed || isNeeded(situation, pod) || anotherIsOnItsWay(situation, pod)) {
-                List<String> missing = notServing(situation, pod);
-                return Action.Hold.asBefore(
-                    HoldReason.RESTART_DEFERRED,
-                    "%s is outdated; it restarts when all other members are healthy%s"
-                        .formatted(
-                            pod.name(),
-                            missing.isEmpty()
-                                ? ""
-                                : " and these pods are ready: " + String.join(", ", missing)));
-              }
-              return handOver(situation, member)
-                  .orElseGet(
-                      () ->
-                          MemberPodLifecycle.restart(
-                              situation.seen(), pod, "the StatefulSet has a newer template"));
-            });
+        .map(pod -> {
+          Optional<MemberId> member = member(configuration, pod);
+          var caughtUp = situation.caughtUp();
+          boolean allowed =
+              member
+                  .map(id -> QuorumArithmetic.mayRestart(configuration, caughtUp, id))
+                  .orElse(true);
+          if (!allowed || isNeeded(situation, pod) || anotherIsOnItsWay(situation, pod)) {
+            List<String> missing = notServing(situation, pod);
+            return Action.Hold.asBefore(
+                HoldReason.RESTART_DEFERRED,
+                "%s is outdated; it restarts when all other members are healthy%s"
+                    .formatted(
+                        pod.name(),
+                        missing.isEmpty()
+                            ? ""
+                            : " and these pods are ready: " + String.join(", ", missing)));
+          }
+          return handOver(situation, member)
+              .orElseGet(() ->
+                  MemberPodLifecycle.restart(
+                      situation.seen(), pod, "the StatefulSet has a newer template"));
+        });
   }
 
   private static boolean isNeeded(Situation situation, ObservedPod pod) {

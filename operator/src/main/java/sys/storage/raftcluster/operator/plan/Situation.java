@@ -51,9 +51,8 @@ public final class Situation {
     this.clusterId =
         leader
             .clusterId()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException("leader " + leader.member() + " has no cluster"));
+            .orElseThrow(() ->
+                new IllegalArgumentException("leader " + leader.member() + " has no cluster"));
     this.ordinalStates = ordinalStates();
   }
 
@@ -158,10 +157,8 @@ public final class Situation {
 
   private boolean anyLearner() {
     return ordinalStates.stream()
-        .anyMatch(
-            state ->
-                state instanceof MemberJoinState.Ready
-                    || state instanceof MemberJoinState.CatchingUp);
+        .anyMatch(state ->
+            state instanceof MemberJoinState.Ready || state instanceof MemberJoinState.CatchingUp);
   }
 
   /** Whether the next step starts a membership change that counts against the rate limit. */

@@ -71,14 +71,13 @@ public record Spread(int voters, SortedMap<String, KubernetesNode> nodes) {
   private Domain fullest(Function<KubernetesNode, Optional<String>> label) {
     return nodes.values().stream()
         .flatMap(node -> label.apply(node).stream())
-        .map(
-            name ->
-                new Domain(
-                    name,
-                    nodes.entrySet().stream()
-                        .filter(it -> label.apply(it.getValue()).orElse(name).equals(name))
-                        .map(Map.Entry::getKey)
-                        .toList()))
+        .map(name ->
+            new Domain(
+                name,
+                nodes.entrySet().stream()
+                    .filter(it -> label.apply(it.getValue()).orElse(name).equals(name))
+                    .map(Map.Entry::getKey)
+                    .toList()))
         .max(Comparator.comparingInt(domain -> domain.voters().size()))
         .orElseGet(() -> new Domain("", List.of()));
   }

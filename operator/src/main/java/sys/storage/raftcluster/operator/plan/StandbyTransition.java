@@ -90,10 +90,8 @@ public final class StandbyTransition {
     boolean decided =
         status
             .copying()
-            .filter(
-                it ->
-                    it.delayMillis().isPresent()
-                        || it.state().equals(StandbyStatus.Copying.REFUSED))
+            .filter(it ->
+                it.delayMillis().isPresent() || it.state().equals(StandbyStatus.Copying.REFUSED))
             .isPresent();
     return decided || obstacle(desired, seen).isPresent()
         ? Optional.empty()
@@ -114,11 +112,8 @@ public final class StandbyTransition {
         desired.standby()
             ? noAccess(seen).or(() -> tooOld(seen, all)).or(() -> EtcdMove.refusal(seen))
             : Optional.empty();
-    return lacking.or(
-        () ->
-            needed(desired, seen).stream()
-                .flatMap(call -> failure(seen, call).stream())
-                .findFirst());
+    return lacking.or(() ->
+        needed(desired, seen).stream().flatMap(call -> failure(seen, call).stream()).findFirst());
   }
 
   /** If this admin call keeps failing, returns an {@link Action.Hold} that explains the error. */
@@ -239,11 +234,10 @@ public final class StandbyTransition {
   /** The answering nodes that belong to the leader's cluster or may join it, the leader first. */
   private static Stream<NodeStatus> members(Observation seen, NodeStatus leader) {
     return seen.answering()
-        .filter(
-            node ->
-                node.state().equals(NodeStatus.BLANK)
-                    || (node.state().equals(NodeStatus.ACTIVE)
-                        && node.clusterId().equals(leader.clusterId())))
+        .filter(node ->
+            node.state().equals(NodeStatus.BLANK)
+                || (node.state().equals(NodeStatus.ACTIVE)
+                    && node.clusterId().equals(leader.clusterId())))
         .sorted(Comparator.comparing(node -> !node.member().equals(leader.member())));
   }
 

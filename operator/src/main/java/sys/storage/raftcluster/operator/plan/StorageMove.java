@@ -57,14 +57,12 @@ final class StorageMove {
   static Optional<Action> whileHibernated(DesiredState desired, Observation seen) {
     return due(desired, seen).stream()
         .findFirst()
-        .map(
-            claim ->
-                notPermitted(desired, seen, claim)
-                    .orElseGet(
-                        () ->
-                            refused(
-                                difference(desired, seen, claim)
-                                    + ", and only running members can move: raise spec.replicas")));
+        .map(claim ->
+            notPermitted(desired, seen, claim)
+                .orElseGet(() ->
+                    refused(
+                        difference(desired, seen, claim)
+                            + ", and only running members can move: raise spec.replicas")));
   }
 
   /** The members' claims that only a replacement can bring in line with the spec. */
@@ -184,11 +182,8 @@ final class StorageMove {
     ObservedClaim claim = due.stream().filter(leads.negate()).findFirst().orElseGet(due::getFirst);
     return drain(situation)
         .or(() -> ChangePreconditions.tooEarly(situation))
-        .or(
-            () ->
-                leads.test(claim)
-                    ? MemberReplacement.handOver(situation, leader)
-                    : Optional.empty())
+        .or(() ->
+            leads.test(claim) ? MemberReplacement.handOver(situation, leader) : Optional.empty())
         .orElseGet(() -> discardClaim(situation, claim));
   }
 
@@ -200,23 +195,21 @@ final class StorageMove {
     return situation.configuration().voters().stream()
         .filter(voter -> !situation.staysInPlace(voter))
         .findFirst()
-        .map(
-            voter ->
-                waiting(
-                    "the move of storage continues when %s is on a ready, uncordoned Kubernetes node"
-                        .formatted(voter.name())));
+        .map(voter ->
+            waiting(
+                "the move of storage continues when %s is on a ready, uncordoned Kubernetes node"
+                    .formatted(voter.name())));
   }
 
   private static Action discardClaim(Situation situation, ObservedClaim claim) {
     String why = "its member moves to a volume with " + situation.desired().volume().text();
     return ClaimMaintenance.discardClaim(situation, claim, why)
-        .orElseGet(
-            () ->
-                refused(
-                    ("retainStorage is true, but the operator cannot read the PersistentVolume of"
-                            + " claim %s: set that volume's reclaim policy to Retain and delete the"
-                            + " claim yourself, or set retainStorage: false")
-                        .formatted(claim.name())));
+        .orElseGet(() ->
+            refused(
+                ("retainStorage is true, but the operator cannot read the PersistentVolume of"
+                        + " claim %s: set that volume's reclaim policy to Retain and delete the"
+                        + " claim yourself, or set retainStorage: false")
+                    .formatted(claim.name())));
   }
 
   /**
@@ -230,15 +223,13 @@ final class StorageMove {
         .approval()
         .filter(approval -> !approval.claimUids().isEmpty())
         .map(it -> new VolumeApproval(it.request(), it.probedGeneration(), List.of()))
-        .map(
-            ended ->
-                unhealthyVoters(situation)
-                    .orElseGet(
-                        () ->
-                            VolumeProof.write(
-                                ended,
-                                ProgressReason.STORAGE_MOVED,
-                                "the volumes of all voters match the spec")));
+        .map(ended ->
+            unhealthyVoters(situation)
+                .orElseGet(() ->
+                    VolumeProof.write(
+                        ended,
+                        ProgressReason.STORAGE_MOVED,
+                        "the volumes of all voters match the spec")));
   }
 
   private static String difference(DesiredState desired, Observation seen, ObservedClaim claim) {

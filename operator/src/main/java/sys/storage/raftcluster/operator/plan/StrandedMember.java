@@ -28,9 +28,8 @@ public record StrandedMember(
             claim -> of(topology, situation.desired().names().pod(claim.ordinal()), claim).stream())
         .filter(member -> !member.runs(situation))
         .min(
-            Comparator.comparing(
-                member ->
-                    Situation.named(situation.configuration().voters(), member.name()).isEmpty()));
+            Comparator.comparing(member ->
+                Situation.named(situation.configuration().voters(), member.name()).isEmpty()));
   }
 
   /** A member may outlive its kubelet or its Node object. */
@@ -56,15 +55,14 @@ public record StrandedMember(
     return topology
         .volumeOf(claim)
         .filter(ObservedVolume::lacksHost)
-        .map(
-            volume ->
-                new StrandedMember(
-                    name,
-                    claim,
-                    volume.place(),
-                    Optional.empty(),
-                    "the volume of %s was on the deleted Kubernetes node %s"
-                        .formatted(name, volume.place())));
+        .map(volume ->
+            new StrandedMember(
+                name,
+                claim,
+                volume.place(),
+                Optional.empty(),
+                "the volume of %s was on the deleted Kubernetes node %s"
+                    .formatted(name, volume.place())));
   }
 
   private static Optional<StrandedMember> podOnUnreadyNode(
@@ -72,15 +70,14 @@ public record StrandedMember(
     return topology
         .nodeOf(name)
         .filter(node -> !node.ready())
-        .map(
-            node ->
-                new StrandedMember(
-                    name,
-                    claim,
-                    node.name(),
-                    Optional.of(node.since()),
-                    "%s is on the Kubernetes node %s, which is not ready"
-                        .formatted(name, node.name())));
+        .map(node ->
+            new StrandedMember(
+                name,
+                claim,
+                node.name(),
+                Optional.of(node.since()),
+                "%s is on the Kubernetes node %s, which is not ready"
+                    .formatted(name, node.name())));
   }
 
   private static Optional<StrandedMember> volumeOutOfReach(
@@ -89,19 +86,16 @@ public record StrandedMember(
     return topology
         .volumeOf(claim)
         .filter(volume -> since.isPresent() && !volume.place().isEmpty())
-        .filter(
-            volume ->
-                topology.nodes().values().stream()
-                    .noneMatch(
-                        node -> node.acceptsMembers() && volume.nodes().contains(node.name())))
-        .map(
-            volume ->
-                new StrandedMember(
-                    name,
-                    claim,
-                    volume.place(),
-                    since,
-                    "the volume of %s is tied to %s, where no Kubernetes node accepts its pod"
-                        .formatted(name, volume.place())));
+        .filter(volume ->
+            topology.nodes().values().stream()
+                .noneMatch(node -> node.acceptsMembers() && volume.nodes().contains(node.name())))
+        .map(volume ->
+            new StrandedMember(
+                name,
+                claim,
+                volume.place(),
+                since,
+                "the volume of %s is tied to %s, where no Kubernetes node accepts its pod"
+                    .formatted(name, volume.place())));
   }
 }

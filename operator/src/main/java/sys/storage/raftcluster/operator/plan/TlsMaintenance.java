@@ -88,11 +88,10 @@ final class TlsMaintenance {
 
   private static TlsStage.Speech speech(NodeStatus node) {
     return node.tls()
-        .map(
-            tls ->
-                tls.mode().equals(TlsMode.REQUIRED.wireName())
-                    ? TlsStage.Speech.REQUIRED
-                    : TlsStage.Speech.BOTH)
+        .map(tls ->
+            tls.mode().equals(TlsMode.REQUIRED.wireName())
+                ? TlsStage.Speech.REQUIRED
+                : TlsStage.Speech.BOTH)
         .orElse(TlsStage.Speech.PLAIN);
   }
 }

@@ -41,13 +41,10 @@ final class UnsafeVoterListChange {
                 .or(() -> ChangePreconditions.transferLeader(situation, next))
                 .or(() -> ChangePreconditions.limitDisruption(situation, next))
             : Optional.empty();
-    return objection.or(
-        () ->
-            Optional.of(
-                new Action.UnsafePeers(
-                    addressee(situation, node.get()),
-                    next,
-                    starts && !situation.changeUnderWay())));
+    return objection.or(() ->
+        Optional.of(
+            new Action.UnsafePeers(
+                addressee(situation, node.get()), next, starts && !situation.changeUnderWay())));
   }
 
   /**

@@ -76,11 +76,10 @@ final class VolumeProof {
     return seen.storage()
         .probe()
         .filter(probe -> !probe.terminating())
-        .filter(
-            probe ->
-                !probe.current()
-                    || probed(desired).isPresent()
-                    || StorageMove.due(desired, seen).isEmpty())
+        .filter(probe ->
+            !probe.current()
+                || probed(desired).isPresent()
+                || StorageMove.due(desired, seen).isEmpty())
         .map(probe -> new Action.DeleteProbe(probe.pod(), probe.uid()));
   }
 
@@ -93,20 +92,17 @@ final class VolumeProof {
     return seen.storage()
         .template()
         .filter(template -> !template.equals(wanted) && approval(desired).isEmpty())
-        .filter(
-            template ->
-                desired.volumes().approval().isPresent()
-                    || !template.storageClass().equals(wanted.storageClass()))
-        .filter(
-            _ ->
-                StorageMove.claimsOfMembers(desired, seen)
-                    .flatMap(claim -> seen.storage().requestOf(claim).stream())
-                    .anyMatch(wanted::accepts))
-        .map(
-            _ ->
-                write(
-                    new VolumeApproval(wanted, 0, List.of()),
-                    ProgressReason.VOLUMES_APPROVED,
-                    "let new claims request " + wanted.text()));
+        .filter(template ->
+            desired.volumes().approval().isPresent()
+                || !template.storageClass().equals(wanted.storageClass()))
+        .filter(_ ->
+            StorageMove.claimsOfMembers(desired, seen)
+                .flatMap(claim -> seen.storage().requestOf(claim).stream())
+                .anyMatch(wanted::accepts))
+        .map(_ ->
+            write(
+                new VolumeApproval(wanted, 0, List.of()),
+                ProgressReason.VOLUMES_APPROVED,
+                "let new claims request " + wanted.text()));
   }
 }

@@ -57,9 +57,8 @@ public final class ClusterEvents {
     StandbyEvents.of(it.before(), after)
         .filter(notice -> !notices.contains(notice))
         // A cluster that is restored from a standby's backup has that role only for a moment.
-        .filter(
-            notice ->
-                it.desired().standby() || !notice.reason().equals(StandbyReason.BECAME_STANDBY))
+        .filter(notice ->
+            it.desired().standby() || !notice.reason().equals(StandbyReason.BECAME_STANDBY))
         .forEach(notices::add);
     return notices;
   }
@@ -75,9 +74,8 @@ public final class ClusterEvents {
             && step != ReconfigStep.ADD_LEARNER
             && step != it.before().currentReconfigStep()
         ? Reason.parse(step.text())
-            .map(
-                reason ->
-                    new ClusterEvent(severity(step), reason, ActionDescriptions.text(it.action())))
+            .map(reason ->
+                new ClusterEvent(severity(step), reason, ActionDescriptions.text(it.action())))
         : Optional.empty();
   }
 
@@ -145,12 +143,10 @@ public final class ClusterEvents {
       case Action.LeaveJoint _ ->
           it.situation()
               .map(Situation::configuration)
-              .map(
-                  configuration ->
-                      ClusterEvent.normal(
-                          ProgressReason.MEMBERS_CHANGED,
-                          "the cluster now has %d voters"
-                              .formatted(configuration.voters().size())));
+              .map(configuration ->
+                  ClusterEvent.normal(
+                      ProgressReason.MEMBERS_CHANGED,
+                      "the cluster now has %d voters".formatted(configuration.voters().size())));
       case Action.Settled _,
           Action.Hold _,
           Action.RecordClusterId _,
@@ -175,14 +171,12 @@ public final class ClusterEvents {
   private static Optional<ClusterEvent> degradedEvent(
       RaftClusterStatus before, RaftClusterStatus after) {
     return degraded(after)
-        .filter(
-            now ->
-                degraded(before)
-                    .filter(
-                        old ->
-                            old.getReason().equals(now.getReason())
-                                && old.getMessage().equals(now.getMessage()))
-                    .isEmpty())
+        .filter(now ->
+            degraded(before)
+                .filter(old ->
+                    old.getReason().equals(now.getReason())
+                        && old.getMessage().equals(now.getMessage()))
+                .isEmpty())
         .flatMap(ClusterEvent::warningOf);
   }
 

@@ -65,10 +65,9 @@ final class Conditions {
             SwitchoverConditions.diverged(it).stream(),
             // The backup controller owns these conditions, so they are kept unchanged.
             it.before().conditions().stream()
-                .filter(
-                    old ->
-                        old.getType().equals(RaftClusterStatus.RESTORED)
-                            || it.cluster().getSpec().backup().destination().asked())
+                .filter(old ->
+                    old.getType().equals(RaftClusterStatus.RESTORED)
+                        || it.cluster().getSpec().backup().destination().asked())
                 .filter(old -> BACKUPS.contains(old.getType())))
         .flatMap(conditions -> conditions)
         .toList();
@@ -92,10 +91,9 @@ final class Conditions {
                   : "the members are starting again");
       case RECONFIGURING ->
           plannedRestart(it)
-              .orElseGet(
-                  () ->
-                      new Verdict(
-                          false, HealthReason.RECONFIGURING, "a membership change is in progress"));
+              .orElseGet(() ->
+                  new Verdict(
+                      false, HealthReason.RECONFIGURING, "a membership change is in progress"));
       case DEGRADED ->
           it.situation()
               .map(situation -> unhealthy(it, situation))
@@ -177,12 +175,10 @@ final class Conditions {
         .filter(_ -> HealthDiagnosis.isRefusedAgain(it))
         .filter(old -> old.getType().equals(StatusReader.PROGRESSING))
         .findFirst()
-        .flatMap(
-            old ->
-                Reason.parse(old.getReason())
-                    .map(
-                        reason ->
-                            new Verdict(old.getStatus().equals("True"), reason, old.getMessage())));
+        .flatMap(old ->
+            Reason.parse(old.getReason())
+                .map(reason ->
+                    new Verdict(old.getStatus().equals("True"), reason, old.getMessage())));
   }
 
   private static String again(ReportInputs it) {
@@ -196,10 +192,9 @@ final class Conditions {
         .or(() -> HealthDiagnosis.troubles(it))
         .map(trouble -> trouble.as(true))
         .or(() -> plannedRestart(it))
-        .or(
-            () ->
-                HealthDiagnosis.tolerated(it)
-                    .map(text -> new Verdict(false, HealthReason.TOLERATED, text)))
+        .or(() ->
+            HealthDiagnosis.tolerated(it)
+                .map(text -> new Verdict(false, HealthReason.TOLERATED, text)))
         .or(() -> FaultTolerance.localVolumes(it))
         .orElseGet(() -> new Verdict(false, HealthReason.AS_EXPECTED, asExpected(it)));
   }

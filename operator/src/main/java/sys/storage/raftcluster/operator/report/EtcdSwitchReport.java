@@ -88,12 +88,11 @@ public final class EtcdSwitchReport {
     return copying
         .etcd()
         .filter(etcd -> !etcd.step().equals(EtcdSwitch.NONE))
-        .map(
-            _ ->
-                new Verdict(
-                    false,
-                    StandbyReason.UNDOING_SWITCH,
-                    "etcd may still refuse writes: " + copying.message()));
+        .map(_ ->
+            new Verdict(
+                false,
+                StandbyReason.UNDOING_SWITCH,
+                "etcd may still refuse writes: " + copying.message()));
   }
 
   /** Returns the result of the leader's check, until the cluster has taken over. */
@@ -106,10 +105,9 @@ public final class EtcdSwitchReport {
     }
     Verdict verdict =
         etcd.flatMap(EtcdSwitch::check)
-            .filter(
-                _ ->
-                    !it.desired().standby()
-                        || StandbyTransition.hasAccess(it.seen(), leader.orElseThrow()))
+            .filter(_ ->
+                !it.desired().standby()
+                    || StandbyTransition.hasAccess(it.seen(), leader.orElseThrow()))
             .map(EtcdSwitchReport::checked)
             .orElse(
                 new Verdict(
@@ -124,11 +122,10 @@ public final class EtcdSwitchReport {
     result.findings().forEach(finding -> text.add(finding.severity() + ": " + finding.text()));
     result
         .riskCode()
-        .ifPresent(
-            code ->
-                text.add(
-                    "to accept the risk, annotate the RaftCluster with %s=%s"
-                        .formatted(Annotations.CONFIRM, code)));
+        .ifPresent(code ->
+            text.add(
+                "to accept the risk, annotate the RaftCluster with %s=%s"
+                    .formatted(Annotations.CONFIRM, code)));
     return new Verdict(
         result.passed(),
         result.passed() ? StandbyReason.CHECK_PASSED : StandbyReason.CHECK_FAILED,
@@ -138,21 +135,19 @@ public final class EtcdSwitchReport {
   static Optional<HealthDiagnosis.Trouble> formerEtcd(ReportInputs it) {
     return it.seen()
         .active()
-        .flatMap(
-            node ->
-                node
-                    .standby()
-                    .flatMap(StandbyStatus::promotion)
-                    .flatMap(StandbyStatus.Promotion::etcdAnswersAt)
-                    .stream())
+        .flatMap(node ->
+            node
+                .standby()
+                .flatMap(StandbyStatus::promotion)
+                .flatMap(StandbyStatus.Promotion::etcdAnswersAt)
+                .stream())
         .sorted()
         .findFirst()
-        .map(
-            url ->
-                new HealthDiagnosis.Trouble(
-                    StandbyReason.FORMER_ETCD_ANSWERS,
-                    "the replaced etcd answers at %s: stop it, because its clients read old data and keep their locks there"
-                        .formatted(url)));
+        .map(url ->
+            new HealthDiagnosis.Trouble(
+                StandbyReason.FORMER_ETCD_ANSWERS,
+                "the replaced etcd answers at %s: stop it, because its clients read old data and keep their locks there"
+                    .formatted(url)));
   }
 
   static Optional<HealthDiagnosis.Trouble> trouble(ReportInputs it) {

@@ -38,13 +38,9 @@ public final class FaultTolerance {
     }
     return it.situation()
         .map(situation -> Conditions.condition(it, TYPE, verdict(it, situation)))
-        .orElseGet(
-            () ->
-                Conditions.unknown(
-                    it,
-                    TYPE,
-                    HealthReason.NO_LEADER,
-                    "only a leader knows which voters are active"));
+        .orElseGet(() ->
+            Conditions.unknown(
+                it, TYPE, HealthReason.NO_LEADER, "only a leader knows which voters are active"));
   }
 
   /** Whether the condition says that one node or zone holds too many voters. */

@@ -136,11 +136,10 @@ final class HealthDiagnosis {
     }
     boolean small = !ClaimMaintenance.tooSmall(it.desired(), it.seen()).isEmpty();
     return it.before().conditions().stream()
-        .filter(
-            _ ->
-                small
-                    && !(it.outcome() instanceof Outcome.Done
-                        && it.action() instanceof Action.GrowClaim))
+        .filter(_ ->
+            small
+                && !(it.outcome() instanceof Outcome.Done
+                    && it.action() instanceof Action.GrowClaim))
         .filter(HealthReason.STORAGE_GROWTH_REFUSED::matches)
         .findFirst()
         .map(condition -> new Trouble(HealthReason.STORAGE_GROWTH_REFUSED, condition.getMessage()));
@@ -179,13 +178,12 @@ final class HealthDiagnosis {
             Stream.of(ManagedObject.values()).map(ActionDescriptions::kind))
         .filter(refused::containsKey)
         .findFirst()
-        .map(
-            first ->
-                new Trouble(
-                    HealthReason.REPAIR_REFUSED,
-                    ("the %s differs from its desired state, and the API server refuses to change"
-                            + " it: %s")
-                        .formatted(first, refused.get(first))));
+        .map(first ->
+            new Trouble(
+                HealthReason.REPAIR_REFUSED,
+                ("the %s differs from its desired state, and the API server refuses to change"
+                        + " it: %s")
+                    .formatted(first, refused.get(first))));
   }
 
   private static void put(Map<String, String> refused, RepairPause repair, String object) {
@@ -231,10 +229,9 @@ final class HealthDiagnosis {
     return it.seen().workload().givenUp().entrySet().stream()
         .filter(entry -> !entry.getValue().refused())
         .min(Map.Entry.comparingByKey())
-        .map(
-            entry ->
-                "another writer keeps reverting the %s, so the operator leaves it as it is: %s"
-                    .formatted(ActionDescriptions.kind(entry.getKey()), entry.getValue().why()));
+        .map(entry ->
+            "another writer keeps reverting the %s, so the operator leaves it as it is: %s"
+                .formatted(ActionDescriptions.kind(entry.getKey()), entry.getValue().why()));
   }
 
   /** Missing read replicas are tolerated: they do not vote, and the others serve the reads. */
@@ -266,28 +263,24 @@ final class HealthDiagnosis {
 
   private static Optional<Trouble> stranded(ReportInputs it, Situation situation) {
     return StrandedMember.first(situation)
-        .map(
-            member ->
-                new Trouble(
-                    member.since().isEmpty()
-                        ? HealthReason.VOLUME_LOST
-                        : HealthReason.MEMBER_STRANDED,
-                    "%s: %s"
-                        .formatted(
-                            member.cause(),
-                            Remedies.replace(
-                                it, member.name(), Healing.ofStranded(situation, member)))));
+        .map(member ->
+            new Trouble(
+                member.since().isEmpty() ? HealthReason.VOLUME_LOST : HealthReason.MEMBER_STRANDED,
+                "%s: %s"
+                    .formatted(
+                        member.cause(),
+                        Remedies.replace(
+                            it, member.name(), Healing.ofStranded(situation, member)))));
   }
 
   private static Optional<Trouble> pods(ReportInputs it) {
     return it.seen().pods().values().stream()
         // A member exits once when it is fenced, which is not a failure.
-        .filter(
-            pod ->
-                it.seen()
-                    .node(pod.ordinal())
-                    .filter(node -> node.state().equals(NodeStatus.FENCED))
-                    .isEmpty())
+        .filter(pod ->
+            it.seen()
+                .node(pod.ordinal())
+                .filter(node -> node.state().equals(NodeStatus.FENCED))
+                .isEmpty())
         .flatMap(pod -> pod.problem().map(problem -> Remedies.ofPod(it, pod, problem)).stream())
         .findFirst();
   }
@@ -306,27 +299,23 @@ final class HealthDiagnosis {
     return it.seen()
         .workload()
         .notCreated()
-        .map(
-            why ->
-                new Trouble(
-                    HealthReason.PODS_NOT_CREATED, "Kubernetes cannot create a pod: " + why));
+        .map(why ->
+            new Trouble(HealthReason.PODS_NOT_CREATED, "Kubernetes cannot create a pod: " + why));
   }
 
   private static Optional<Trouble> silentVoters(ReportInputs it) {
     return it.situation()
-        .map(
-            situation -> {
-              var silent = new TreeSet<>(situation.configuration().voters());
-              silent.removeAll(situation.live());
-              return silent;
-            })
+        .map(situation -> {
+          var silent = new TreeSet<>(situation.configuration().voters());
+          silent.removeAll(situation.live());
+          return silent;
+        })
         .filter(silent -> !silent.isEmpty())
-        .map(
-            silent ->
-                new Trouble(
-                    HealthReason.MEMBERS_UNHEALTHY,
-                    "the leader gets no response from %s"
-                        .formatted(silent.stream().map(MemberId::name).collect(joining(", ")))));
+        .map(silent ->
+            new Trouble(
+                HealthReason.MEMBERS_UNHEALTHY,
+                "the leader gets no response from %s"
+                    .formatted(silent.stream().map(MemberId::name).collect(joining(", ")))));
   }
 
   /** Describes for the user how many voters are active, and which member leads. */

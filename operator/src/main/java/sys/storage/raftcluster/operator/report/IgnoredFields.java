@@ -20,12 +20,10 @@ final class IgnoredFields {
   static Optional<Trouble> restore(ReportInputs it) {
     return Conditions.find(it.before(), RaftClusterStatus.RESTORED)
         .filter(restored -> it.desired().restores() && restored.getStatus().equals("False"))
-        .map(
-            restored ->
-                new Trouble(
-                    Reason.parse(restored.getReason()).orElse(BackupReason.RESTORE_UNCONFIRMED),
-                    restored.getMessage()
-                        + ". To accept the present data, remove spec.restoreFrom"));
+        .map(restored ->
+            new Trouble(
+                Reason.parse(restored.getReason()).orElse(BackupReason.RESTORE_UNCONFIRMED),
+                restored.getMessage() + ". To accept the present data, remove spec.restoreFrom"));
   }
 
   static Optional<Trouble> setting(ReportInputs it) {
@@ -33,40 +31,34 @@ final class IgnoredFields {
     DestinationSpec destination = spec.backup().destination();
     return HealthDiagnosis.reverted(it)
         .or(() -> healing(it))
-        .or(
-            () ->
-                unknownToMember(
-                    it,
-                    "historyRetention",
-                    !spec.historyRetention().isEmpty(),
-                    FeatureLevel.RETAINED_HISTORY))
+        .or(() ->
+            unknownToMember(
+                it,
+                "historyRetention",
+                !spec.historyRetention().isEmpty(),
+                FeatureLevel.RETAINED_HISTORY))
         // These three came with the same release.
-        .or(
-            () ->
-                unknownToMember(
-                    it, "maxTxnOps", spec.maxTxnOps() != 0, FeatureLevel.LARGE_TRANSACTIONS))
-        .or(
-            () ->
-                unknownToMember(
-                    it, "metricsPort", spec.metricsPort() != 0, FeatureLevel.LARGE_TRANSACTIONS))
-        .or(
-            () ->
-                unknownToMember(
-                    it,
-                    "watchProgressNotifyInterval",
-                    !spec.watchProgressNotifyInterval().isEmpty(),
-                    FeatureLevel.LARGE_TRANSACTIONS))
-        .or(
-            () ->
-                unknownToMember(
-                    it,
-                    "backup.destination.encryption",
-                    destination.encryption().asked(),
-                    FeatureLevel.HOLDERS))
-        .or(
-            () ->
-                unknownToMember(
-                    it, "backup.destination.azure", destination.onAzure(), FeatureLevel.HOLDERS))
+        .or(() ->
+            unknownToMember(
+                it, "maxTxnOps", spec.maxTxnOps() != 0, FeatureLevel.LARGE_TRANSACTIONS))
+        .or(() ->
+            unknownToMember(
+                it, "metricsPort", spec.metricsPort() != 0, FeatureLevel.LARGE_TRANSACTIONS))
+        .or(() ->
+            unknownToMember(
+                it,
+                "watchProgressNotifyInterval",
+                !spec.watchProgressNotifyInterval().isEmpty(),
+                FeatureLevel.LARGE_TRANSACTIONS))
+        .or(() ->
+            unknownToMember(
+                it,
+                "backup.destination.encryption",
+                destination.encryption().asked(),
+                FeatureLevel.HOLDERS))
+        .or(() ->
+            unknownToMember(
+                it, "backup.destination.azure", destination.onAzure(), FeatureLevel.HOLDERS))
         .map(text -> new Trouble(HealthReason.FIELD_IGNORED, text));
   }
 
@@ -88,15 +80,13 @@ final class IgnoredFields {
       ReportInputs it, String field, boolean isSet, FeatureLevel since) {
     return it.seen()
         .answering()
-        .filter(
-            member ->
-                isSet
-                    && !since.isActiveAt(
-                        member.featureLevel().map(NodeStatus.FeatureLevel::highest).orElse(1)))
+        .filter(member ->
+            isSet
+                && !since.isActiveAt(
+                    member.featureLevel().map(NodeStatus.FeatureLevel::highest).orElse(1)))
         .findFirst()
-        .map(
-            member ->
-                "the release of %s does not know spec.%s: upgrade spec.image, or remove the field"
-                    .formatted(member.member().name(), field));
+        .map(member ->
+            "the release of %s does not know spec.%s: upgrade spec.image, or remove the field"
+                .formatted(member.member().name(), field));
   }
 }

@@ -59,15 +59,14 @@ final class LostVolumes {
             .max(
                 Comparator.comparingLong(NodeStatus::lastTerm)
                     .thenComparingLong(NodeStatus::lastIndex))
-            .map(
-                survivor ->
-                    "run kubectl annotate raftcluster -n %s %s %s=%s/%s"
-                        .formatted(
-                            it.cluster().getMetadata().getNamespace(),
-                            it.desired().names().cluster(),
-                            Annotations.FORCE_NEW_CLUSTER,
-                            survivor.member().name(),
-                            it.seen().recorded().clusterId().map(UUID::toString).orElse("")))
+            .map(survivor ->
+                "run kubectl annotate raftcluster -n %s %s %s=%s/%s"
+                    .formatted(
+                        it.cluster().getMetadata().getNamespace(),
+                        it.desired().names().cluster(),
+                        Annotations.FORCE_NEW_CLUSTER,
+                        survivor.member().name(),
+                        it.seen().recorded().clusterId().map(UUID::toString).orElse("")))
             .orElse("bring back the pod of a remaining voter");
   }
 }

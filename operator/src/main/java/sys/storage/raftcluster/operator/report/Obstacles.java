@@ -168,12 +168,11 @@ final class Obstacles {
 
   private static Optional<Trouble> backup(ReportInputs it, String type, BackupReason... reasons) {
     return SpecProgress.ofThisGeneration(it, type)
-        .flatMap(
-            found ->
-                Stream.of(reasons)
-                    .filter(reason -> reason.matches(found))
-                    .findFirst()
-                    .map(reason -> new Trouble(reason, found.getMessage())));
+        .flatMap(found ->
+            Stream.of(reasons)
+                .filter(reason -> reason.matches(found))
+                .findFirst()
+                .map(reason -> new Trouble(reason, found.getMessage())));
   }
 
   private static Optional<Trouble> ungrownVolume(ReportInputs it) {
@@ -184,12 +183,11 @@ final class Obstacles {
         .map(ObservedClaim::name)
         .filter(claim -> capacities.getOrDefault(claim, wanted) < wanted)
         .findFirst()
-        .map(
-            claim ->
-                new Trouble(
-                    ProgressReason.VOLUME_GROWING,
-                    "a volume has not grown to spec.storageSize yet; see kubectl describe pvc -n %s %s"
-                        .formatted(it.cluster().getMetadata().getNamespace(), claim)));
+        .map(claim ->
+            new Trouble(
+                ProgressReason.VOLUME_GROWING,
+                "a volume has not grown to spec.storageSize yet; see kubectl describe pvc -n %s %s"
+                    .formatted(it.cluster().getMetadata().getNamespace(), claim)));
   }
 
   private static boolean isOnItsWay(ReportInputs it, ObservedPod pod) {

@@ -71,10 +71,9 @@ record Outage(SpecState.Blocked blocked, boolean excused) {
   /** Returns the reason for {@code Degraded}. Only an account of the outage itself replaces it. */
   static Trouble trouble(ReportInputs it) {
     return HealthDiagnosis.held(it)
-        .filter(
-            held ->
-                Set.<Reason>of(HealthReason.COPIED_DATA, HealthReason.RECOVERY_REFUSED)
-                    .contains(held.reason()))
+        .filter(held ->
+            Set.<Reason>of(HealthReason.COPIED_DATA, HealthReason.RECOVERY_REFUSED)
+                .contains(held.reason()))
         .or(() -> LostVolumes.withoutLeader(it))
         .orElseGet(() -> withCause(it, plain(it)));
   }
@@ -87,10 +86,9 @@ record Outage(SpecState.Blocked blocked, boolean excused) {
     String remedy =
         LostVolumes.withoutLeader(it)
             .map(lost -> ": " + lost.text())
-            .orElseGet(
-                () ->
-                    (silentPodsRun(it) ? " until it does" : ": bring their pods back")
-                        + lastResort(it));
+            .orElseGet(() ->
+                (silentPodsRun(it) ? " until it does" : ": bring their pods back")
+                    + lastResort(it));
     return new Trouble(
         HealthReason.QUORUM_LOST,
         "a majority of the members does not answer, so nothing can be written" + remedy);
@@ -104,11 +102,10 @@ record Outage(SpecState.Blocked blocked, boolean excused) {
 
   private static Trouble withCause(ReportInputs it, Trouble outage) {
     return HealthDiagnosis.troubles(it)
-        .map(
-            cause ->
-                new Trouble(
-                    outage.reason(),
-                    "%s; %s: %s".formatted(outage.text(), cause.reason().text(), cause.text())))
+        .map(cause ->
+            new Trouble(
+                outage.reason(),
+                "%s; %s: %s".formatted(outage.text(), cause.reason().text(), cause.text())))
         .orElse(outage);
   }
 
@@ -121,10 +118,9 @@ record Outage(SpecState.Blocked blocked, boolean excused) {
     return it.seen()
         .latest()
         .map(node -> node.configuration().configuration())
-        .map(
-            latest ->
-                QuorumArithmetic.holds(latest.voters(), alive)
-                    && (!latest.isJoint() || QuorumArithmetic.holds(latest.outgoing(), alive)))
+        .map(latest ->
+            QuorumArithmetic.holds(latest.voters(), alive)
+                && (!latest.isJoint() || QuorumArithmetic.holds(latest.outgoing(), alive)))
         .orElse(false);
   }
 
@@ -137,12 +133,11 @@ record Outage(SpecState.Blocked blocked, boolean excused) {
         .flatMap(NodeStatus::leader)
         .map(Member::name)
         .filter(name -> !answers(it, name))
-        .map(
-            name ->
-                ("the other members follow %s, which does not answer the operator: clients may"
-                        + " still be served, but the operator can change nothing until that member"
-                        + " answers")
-                    .formatted(name))
+        .map(name ->
+            ("the other members follow %s, which does not answer the operator: clients may"
+                    + " still be served, but the operator can change nothing until that member"
+                    + " answers")
+                .formatted(name))
         .orElse(
             "a majority of the members is reachable and is electing a leader; if that lasts, check the network between them");
   }
@@ -192,10 +187,9 @@ record Outage(SpecState.Blocked blocked, boolean excused) {
     String ends =
         it.seen()
             .active()
-            .map(
-                node ->
-                    "%s: term %d, index %d"
-                        .formatted(node.member().name(), node.lastTerm(), node.lastIndex()))
+            .map(node ->
+                "%s: term %d, index %d"
+                    .formatted(node.member().name(), node.lastTerm(), node.lastIndex()))
             .collect(joining("; "));
     return ends.isEmpty()
         ? ""

@@ -44,15 +44,14 @@ final class PlannedRestart {
                 + "[: ]");
     return it.before().conditions().stream()
         .filter(old -> subject.matcher(String.valueOf(old.getMessage())).find())
-        .anyMatch(
-            old ->
-                Stream.of(
-                        ProgressReason.POD_RESTARTED,
-                        ProgressReason.POD_FORCE_DELETED,
-                        ProgressReason.CLAIM_DELETED,
-                        ProgressReason.VOLUME_RELEASED,
-                        ProgressReason.PLANNED_RESTART)
-                    .anyMatch(reason -> reason.matches(old)));
+        .anyMatch(old ->
+            Stream.of(
+                    ProgressReason.POD_RESTARTED,
+                    ProgressReason.POD_FORCE_DELETED,
+                    ProgressReason.CLAIM_DELETED,
+                    ProgressReason.VOLUME_RELEASED,
+                    ProgressReason.PLANNED_RESTART)
+                .anyMatch(reason -> reason.matches(old)));
   }
 
   private static Stream<Integer> voters(ReportInputs it) {
@@ -67,9 +66,8 @@ final class PlannedRestart {
         && pod.readiness().hasServed()
         && it.seen()
             .node(ordinal)
-            .filter(
-                node ->
-                    it.situation().stream().allMatch(s -> s.live().contains(node.member().id())))
+            .filter(node ->
+                it.situation().stream().allMatch(s -> s.live().contains(node.member().id())))
             .isPresent();
   }
 

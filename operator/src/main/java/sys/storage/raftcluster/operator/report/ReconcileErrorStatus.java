@@ -27,9 +27,8 @@ public final class ReconcileErrorStatus {
     String message = text(failure);
     List<Condition> conditions =
         before.conditions().stream()
-            .map(
-                old ->
-                    old.getType().equals(Conditions.DEGRADED) ? degraded(old, message, now) : old)
+            .map(old ->
+                old.getType().equals(Conditions.DEGRADED) ? degraded(old, message, now) : old)
             .toList();
     boolean known = conditions.stream().anyMatch(it -> it.getType().equals(Conditions.DEGRADED));
     RaftClusterStatus after =

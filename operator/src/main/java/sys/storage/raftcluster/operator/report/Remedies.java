@@ -46,15 +46,13 @@ final class Remedies {
         problem.kind() == PodProblem.Kind.UNSCHEDULABLE ? placesOf(it, pod) : Set.of();
     String advice =
         it.seen().pods().values().stream()
-            .filter(
-                other ->
-                    places.contains(topology.podNodes().getOrDefault(other.name(), ""))
-                        && !places.containsAll(placesOf(it, other)))
+            .filter(other ->
+                places.contains(topology.podNodes().getOrDefault(other.name(), ""))
+                    && !places.containsAll(placesOf(it, other)))
             .findFirst()
-            .map(
-                other ->
-                    "; %1$s may be in the way, because it runs on %2$s, which the volume of %3$s needs. Delete the pod %1$s, whose volume also works elsewhere. If the remaining voters are no majority, writes pause until one of the two runs"
-                        .formatted(other.name(), topology.podNodes().get(other.name()), pod.name()))
+            .map(other ->
+                "; %1$s may be in the way, because it runs on %2$s, which the volume of %3$s needs. Delete the pod %1$s, whose volume also works elsewhere. If the remaining voters are no majority, writes pause until one of the two runs"
+                    .formatted(other.name(), topology.podNodes().get(other.name()), pod.name()))
             .orElse("");
     return new HealthDiagnosis.Trouble(problem.kind().reason(), problem.text() + advice);
   }

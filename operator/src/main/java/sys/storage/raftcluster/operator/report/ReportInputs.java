@@ -73,11 +73,10 @@ public record ReportInputs(
    */
   boolean deferred() {
     return situation()
-        .filter(
-            situation ->
-                situation.configuration().isJoint()
-                    || step() == ReconfigStep.COMMIT_NEW
-                    || step() == ReconfigStep.LEAVE_JOINT)
+        .filter(situation ->
+            situation.configuration().isJoint()
+                || step() == ReconfigStep.COMMIT_NEW
+                || step() == ReconfigStep.LEAVE_JOINT)
         .map(situation -> !wantedVote(situation.configuration()))
         .orElse(false);
   }
@@ -95,11 +94,10 @@ public record ReportInputs(
   List<String> voterNames() {
     return seen.leaderOrLatest()
         .map(node -> node.configuration().configuration().voters().stream().map(MemberId::name))
-        .orElseGet(
-            () ->
-                before().members().stream()
-                    .filter(it -> it.role() == MemberRole.LEADER || it.role() == MemberRole.VOTER)
-                    .map(MemberStatus::nodeID))
+        .orElseGet(() ->
+            before().members().stream()
+                .filter(it -> it.role() == MemberRole.LEADER || it.role() == MemberRole.VOTER)
+                .map(MemberStatus::nodeID))
         .toList();
   }
 }

@@ -29,13 +29,12 @@ final class SpecProgress {
         .or(() -> Obstacles.first(it, next))
         .or(() -> planned(it, next))
         .or(() -> it.desired().replicas() == 0 ? surplusPods(it) : awaited(it))
-        .orElseGet(
-            () ->
-                new SpecState.InEffect(
-                    it.action() instanceof Action.Hold hold
-                        ? hold.reason().reported()
-                        : ProgressReason.SETTLED,
-                    "the spec is in effect"));
+        .orElseGet(() ->
+            new SpecState.InEffect(
+                it.action() instanceof Action.Hold hold
+                    ? hold.reason().reported()
+                    : ProgressReason.SETTLED,
+                "the spec is in effect"));
   }
 
   private static Optional<SpecState> outage(ReportInputs it) {
@@ -142,11 +141,10 @@ final class SpecProgress {
     return StandbyReport.of(it)
         .condition()
         .filter(replicating -> !replicating.getStatus().equals("True"))
-        .map(
-            _ ->
-                new SpecState.UnderWay(
-                    StandbyReason.WAITING_FOR_PRIMARY,
-                    "the cluster does not follow its primary: see the Replicating condition"));
+        .map(_ ->
+            new SpecState.UnderWay(
+                StandbyReason.WAITING_FOR_PRIMARY,
+                "the cluster does not follow its primary: see the Replicating condition"));
   }
 
   /**

@@ -30,11 +30,10 @@ final class StandbyEvents {
                   "the cluster is now a standby, and refuses writes"));
       case StandbyStatus.PRIMARY ->
           Conditions.find(after, SwitchoverConditions.PROMOTED)
-              .map(
-                  promoted ->
-                      StandbyReason.LOSSLESS.matches(promoted)
-                          ? ClusterEvent.normal(StandbyReason.PROMOTED, promoted.getMessage())
-                          : ClusterEvent.warning(StandbyReason.PROMOTED, promoted.getMessage()));
+              .map(promoted ->
+                  StandbyReason.LOSSLESS.matches(promoted)
+                      ? ClusterEvent.normal(StandbyReason.PROMOTED, promoted.getMessage())
+                      : ClusterEvent.warning(StandbyReason.PROMOTED, promoted.getMessage()));
       case StandbyStatus.FENCED ->
           Optional.of(
               ClusterEvent.warning(

@@ -59,11 +59,9 @@ record StandbyReport(StandbyState state, Optional<Condition> condition) {
    */
   static Optional<HealthDiagnosis.Trouble> trouble(ReportInputs it) {
     return EtcdSwitchReport.formerEtcd(it)
-        .or(
-            () ->
-                obstacle(it)
-                    .map(
-                        hold -> new HealthDiagnosis.Trouble(hold.reason().reported(), hold.text())))
+        .or(() ->
+            obstacle(it)
+                .map(hold -> new HealthDiagnosis.Trouble(hold.reason().reported(), hold.text())))
         .or(() -> of(it).condition().flatMap(StandbyReport::fencedOrRefused))
         .or(() -> EtcdSwitchReport.trouble(it));
   }
@@ -88,12 +86,11 @@ record StandbyReport(StandbyState state, Optional<Condition> condition) {
   private static Optional<Action.Hold> obstacle(ReportInputs it) {
     return StandbyTransition.obstacle(it.desired(), it.seen())
         .or(() -> repeatedFailure(it))
-        .or(
-            () ->
-                it.action() instanceof Action.Hold hold
-                        && hold.reason() == HoldReason.STANDBY_CALL_FAILS
-                    ? Optional.of(hold)
-                    : Optional.empty());
+        .or(() ->
+            it.action() instanceof Action.Hold hold
+                    && hold.reason() == HoldReason.STANDBY_CALL_FAILS
+                ? Optional.of(hold)
+                : Optional.empty());
   }
 
   private static String essence(Condition condition) {
@@ -163,9 +160,8 @@ record StandbyReport(StandbyState state, Optional<Condition> condition) {
             .flatMap(StandbyStatus::copying)
             .map(now -> EtcdSwitchReport.undoing(now).orElseGet(() -> copying(now)));
     return copying
-        .or(
-            () ->
-                obstacle(it).map(hold -> new Verdict(false, hold.reason().reported(), hold.text())))
+        .or(() ->
+            obstacle(it).map(hold -> new Verdict(false, hold.reason().reported(), hold.text())))
         .or(() -> Optional.of(notYet(it)));
   }
 

@@ -165,10 +165,8 @@ public final class StatusReport {
   private static List<String> violations(ReportInputs it) {
     return it.seen()
         .answering()
-        .flatMap(
-            node ->
-                node.violations().stream()
-                    .map(violation -> node.member().name() + ": " + violation))
+        .flatMap(node ->
+            node.violations().stream().map(violation -> node.member().name() + ": " + violation))
         .distinct()
         .toList();
   }
@@ -191,19 +189,18 @@ public final class StatusReport {
   /** Returns the members without their volatile values. */
   private static List<MemberStatus> stable(List<MemberStatus> members) {
     return members.stream()
-        .map(
-            member ->
-                new MemberStatus(
-                    member.nodeID(),
-                    member.incarnation(),
-                    member.role(),
-                    member.caughtUp(),
-                    0,
-                    "",
-                    member.kubernetesNode(),
-                    member.zone(),
-                    member.transfer().replaceFirst(":.*", ""),
-                    member.votesIn()))
+        .map(member ->
+            new MemberStatus(
+                member.nodeID(),
+                member.incarnation(),
+                member.role(),
+                member.caughtUp(),
+                0,
+                "",
+                member.kubernetesNode(),
+                member.zone(),
+                member.transfer().replaceFirst(":.*", ""),
+                member.votesIn()))
         .toList();
   }
 }

@@ -50,19 +50,17 @@ final class SwitchoverConditions {
         .flatMap(NodeStatus::standby)
         .filter(status -> status.role().equals(StandbyStatus.PROMOTING))
         .flatMap(StandbyStatus::copying)
-        .filter(
-            copying ->
-                List.of(StandbyStatus.Copying.DISCONNECTED, StandbyStatus.Copying.REFUSED)
-                    .contains(copying.state()))
-        .map(
-            copying ->
-                new Verdict(
-                    false,
-                    StandbyReason.PROMOTING,
-                    ("the cluster refuses writes, and waits for its primary to hand over: %s. If this"
-                            + " lasts, set spec.replicaOf again, correct the cause or add promotion:"
-                            + " forced, and then remove spec.replicaOf again")
-                        .formatted(copying.message())));
+        .filter(copying ->
+            List.of(StandbyStatus.Copying.DISCONNECTED, StandbyStatus.Copying.REFUSED)
+                .contains(copying.state()))
+        .map(copying ->
+            new Verdict(
+                false,
+                StandbyReason.PROMOTING,
+                ("the cluster refuses writes, and waits for its primary to hand over: %s. If this"
+                        + " lasts, set spec.replicaOf again, correct the cause or add promotion:"
+                        + " forced, and then remove spec.replicaOf again")
+                    .formatted(copying.message())));
   }
 
   private static Verdict promoting(String role) {
@@ -107,27 +105,24 @@ final class SwitchoverConditions {
         it.seen().leader().asOptional().isPresent()
             && it.seen().answering().count() >= it.desired().replicas();
     return reported
-        .or(
-            () ->
-                Conditions.find(it.before(), DIVERGED)
-                    .filter(_ -> !allAnswer)
-                    .map(
-                        old -> new Verdict(true, StandbyReason.WRITES_DISCARDED, old.getMessage())))
+        .or(() ->
+            Conditions.find(it.before(), DIVERGED)
+                .filter(_ -> !allAnswer)
+                .map(old -> new Verdict(true, StandbyReason.WRITES_DISCARDED, old.getMessage())))
         .map(verdict -> Conditions.condition(it, DIVERGED, verdict));
   }
 
   private static Optional<Verdict> discarded(ReportInputs it, NodeStatus node) {
     return node.standby()
         .flatMap(StandbyStatus::diverged)
-        .map(
-            diverged ->
-                new Verdict(
-                    true,
-                    StandbyReason.WRITES_DISCARDED,
-                    ("the writes after revision %d up to revision %d were discarded because the"
-                            + " primary does not have them; %s")
-                        .formatted(
-                            diverged.afterRevision(), diverged.lastRevision(), fetch(it, node))));
+        .map(diverged ->
+            new Verdict(
+                true,
+                StandbyReason.WRITES_DISCARDED,
+                ("the writes after revision %d up to revision %d were discarded because the"
+                        + " primary does not have them; %s")
+                    .formatted(
+                        diverged.afterRevision(), diverged.lastRevision(), fetch(it, node))));
   }
 
   private static String fetch(ReportInputs it, NodeStatus node) {

@@ -38,9 +38,8 @@ final class TlsCondition {
    */
   private static List<String> acceptingPlainText(Observation seen) {
     return members(seen)
-        .filter(
-            node ->
-                node.tls().filter(tls -> tls.mode().equals(TlsMode.REQUIRED.wireName())).isEmpty())
+        .filter(node ->
+            node.tls().filter(tls -> tls.mode().equals(TlsMode.REQUIRED.wireName())).isEmpty())
         .map(node -> node.member().name())
         .toList();
   }
@@ -57,11 +56,10 @@ final class TlsCondition {
     Optional<String> wanted =
         tls.access().identity().map(files -> TlsFiles.digest(files.texts(), clientCertificates));
     return members(it.seen())
-        .filter(
-            node -> {
-              Optional<String> loaded = node.tls().flatMap(NodeStatus.Tls::digest);
-              return loaded.isPresent() && !loaded.equals(wanted);
-            })
+        .filter(node -> {
+          Optional<String> loaded = node.tls().flatMap(NodeStatus.Tls::digest);
+          return loaded.isPresent() && !loaded.equals(wanted);
+        })
         .map(node -> node.member().name())
         .toList();
   }
@@ -125,33 +123,30 @@ final class TlsCondition {
   /** Returns an event if a step of a change of the certificate authority has just begun. */
   static Optional<ClusterEvent> event(RaftClusterStatus before, RaftClusterStatus after) {
     return Conditions.find(after, Conditions.ENCRYPTED)
-        .flatMap(
-            now ->
-                Stream.of(TlsReason.INTRODUCING_NEW_AUTHORITY, TlsReason.RETIRING_OLD_AUTHORITY)
-                    .filter(step -> step.matches(now))
-                    .filter(step -> before.conditions().stream().noneMatch(step::matches))
-                    .findFirst()
-                    .map(step -> ClusterEvent.normal(step, now.getMessage())));
+        .flatMap(now ->
+            Stream.of(TlsReason.INTRODUCING_NEW_AUTHORITY, TlsReason.RETIRING_OLD_AUTHORITY)
+                .filter(step -> step.matches(now))
+                .filter(step -> before.conditions().stream().noneMatch(step::matches))
+                .findFirst()
+                .map(step -> ClusterEvent.normal(step, now.getMessage())));
   }
 
   private static String end(ObservedTls tls) {
     return tls.notAfter()
-        .map(
-            end ->
-                tls.renewed()
-                    ? "; the certificate expires on %s and is renewed one month earlier"
-                        .formatted(day(end))
-                    : "; the certificate expires on %s: renew its Secret before then"
-                        .formatted(day(end)))
+        .map(end ->
+            tls.renewed()
+                ? "; the certificate expires on %s and is renewed one month earlier"
+                    .formatted(day(end))
+                : "; the certificate expires on %s: renew its Secret before then"
+                    .formatted(day(end)))
         .orElse("");
   }
 
   private static String meanwhile(ObservedTls tls, Instant now) {
     return tls.notAfter()
-        .map(
-            end ->
-                "the members keep their current certificate, which %s on %s"
-                    .formatted(end.isAfter(now) ? "expires" : "expired", day(end)))
+        .map(end ->
+            "the members keep their current certificate, which %s on %s"
+                .formatted(end.isAfter(now) ? "expires" : "expired", day(end)))
         .orElse("the members get no certificate");
   }
 

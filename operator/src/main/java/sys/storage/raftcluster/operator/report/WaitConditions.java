@@ -74,11 +74,10 @@ public final class WaitConditions {
   boolean hasStalled(SpecState.Blocked blocked) {
     return blocked.patience().isZero()
         || old(STALLED)
-            .filter(
-                old ->
-                    old.getStatus().equals(TRUE)
-                        ? staysStalled(old, blocked)
-                        : isAbout(old, blocked) && isOverdue(old, blocked))
+            .filter(old ->
+                old.getStatus().equals(TRUE)
+                    ? staysStalled(old, blocked)
+                    : isAbout(old, blocked) && isOverdue(old, blocked))
             .isPresent();
   }
 

@@ -184,10 +184,9 @@ public final class TlsSecretContents {
   private static Optional<CertificateRotation> held(TlsObjects found, Instant now) {
     return found
         .members()
-        .flatMap(
-            secret ->
-                MemberKeyMaterial.of(secret)
-                    .map(files -> new CertificateRotation(files, since(secret, now))));
+        .flatMap(secret ->
+            MemberKeyMaterial.of(secret)
+                .map(files -> new CertificateRotation(files, since(secret, now))));
   }
 
   private static Optional<Instant> since(Secret members, Instant now) {
@@ -204,18 +203,15 @@ public final class TlsSecretContents {
     if (!asked.asked()) {
       return held.filter(it -> it.files().notAfter().isAfter(now))
           // While TLS is being turned off, members need a certificate until all have restarted.
-          .or(
-              () ->
-                  Optional.of(
-                      CertificateRotation.begin(
-                          new CertificateSource.Own(draw(), hosts, now).next())));
+          .or(() ->
+              Optional.of(
+                  CertificateRotation.begin(new CertificateSource.Own(draw(), hosts, now).next())));
     }
     return source.isEmpty()
         ? held
-        : source.map(
-            from ->
-                held.map(it -> it.next(from, now))
-                    .orElseGet(() -> CertificateRotation.begin(from.next())));
+        : source.map(from ->
+            held.map(it -> it.next(from, now))
+                .orElseGet(() -> CertificateRotation.begin(from.next())));
   }
 
   private CertificateAuthority draw() {
@@ -241,16 +237,14 @@ public final class TlsSecretContents {
     found
         .userAuthority()
         .flatMap(UserCertificates::of)
-        .ifPresent(
-            it -> {
-              if (source.isEmpty()) {
-                // The files are the present ones then, which have the former authorities too.
-                trusted.removeIf(it::isOfSameCluster);
-              }
-              trusted.addAll(
-                  it.trusted(
-                      shown().map(MemberKeyMaterial::clientAuthorities).orElse(List.of()), now));
-            });
+        .ifPresent(it -> {
+          if (source.isEmpty()) {
+            // The files are the present ones then, which have the former authorities too.
+            trusted.removeIf(it::isOfSameCluster);
+          }
+          trusted.addAll(
+              it.trusted(shown().map(MemberKeyMaterial::clientAuthorities).orElse(List.of()), now));
+        });
     return files.trustingClientsOf(List.copyOf(trusted));
   }
 

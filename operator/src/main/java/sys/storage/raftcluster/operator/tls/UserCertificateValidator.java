@@ -39,12 +39,11 @@ final class UserCertificateValidator {
     var given = new UserCertificateValidator(name, now);
     return found
         .map(secret -> given.inspect(secret, hosts))
-        .orElseGet(
-            () ->
-                given.refused(
-                    TlsReason.CERTIFICATE_NOT_FOUND,
-                    "does not exist: create it with tls.crt, tls.key and ca.crt, or correct"
-                        + " spec.tls.secretName"));
+        .orElseGet(() ->
+            given.refused(
+                TlsReason.CERTIFICATE_NOT_FOUND,
+                "does not exist: create it with tls.crt, tls.key and ca.crt, or correct"
+                    + " spec.tls.secretName"));
   }
 
   private UserCertificateVerdict inspect(Secret secret, List<String> hosts) {

@@ -68,15 +68,13 @@ public final class UserCertificates {
     List<X509Certificate> signers = known ? List.of(authority.certificate()) : trusted;
     return present
         .filter(it -> it.certificate().getSubjectX500Principal().equals(subject))
-        .filter(
-            it ->
-                known
-                    ? CertificateAuthority.isFresh(it.certificate(), now)
-                    : now.isBefore(it.notAfter()))
-        .filter(
-            it ->
-                signers.stream()
-                    .anyMatch(signer -> CertificateAuthority.hasSigned(signer, it.certificate())))
+        .filter(it ->
+            known
+                ? CertificateAuthority.isFresh(it.certificate(), now)
+                : now.isBefore(it.notAfter()))
+        .filter(it ->
+            signers.stream()
+                .anyMatch(signer -> CertificateAuthority.hasSigned(signer, it.certificate())))
         .or(() -> known ? Optional.of(authority.sign(subject, List.of(), now)) : Optional.empty());
   }
 }

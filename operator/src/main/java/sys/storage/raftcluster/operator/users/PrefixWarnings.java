@@ -30,10 +30,8 @@ final class PrefixWarnings {
   static List<String> of(RaftUser user, Supplier<Stream<RaftUser>> users) {
     List<PrefixSpec> own = prefixes(user);
     return own.stream()
-        .flatMap(
-            it ->
-                Stream.of(
-                    neighbour(it.prefix(), user, users), widened(it, own), literal(it.prefix())))
+        .flatMap(it ->
+            Stream.of(neighbour(it.prefix(), user, users), widened(it, own), literal(it.prefix())))
         .flatMap(Optional::stream)
         .distinct()
         .limit(MOST_WARNINGS)
@@ -52,15 +50,13 @@ final class PrefixWarnings {
     return users
         .get()
         .filter(other -> !other.getMetadata().getName().equals(user.getMetadata().getName()))
-        .flatMap(
-            other ->
-                prefixes(other).stream()
-                    .map(PrefixSpec::prefix)
-                    .filter(theirs -> reachesInto(prefix, theirs))
-                    .map(
-                        theirs ->
-                            "'%s' includes '%s' of the RaftUser %s: end it with a slash"
-                                .formatted(prefix, theirs, other.getMetadata().getName())))
+        .flatMap(other ->
+            prefixes(other).stream()
+                .map(PrefixSpec::prefix)
+                .filter(theirs -> reachesInto(prefix, theirs))
+                .map(theirs ->
+                    "'%s' includes '%s' of the RaftUser %s: end it with a slash"
+                        .formatted(prefix, theirs, other.getMetadata().getName())))
         .min(Comparator.naturalOrder());
   }
 
@@ -83,10 +79,9 @@ final class PrefixWarnings {
         .filter(
             outer -> outer.access() != inner.access() && inner.prefix().startsWith(outer.prefix()))
         .findFirst()
-        .map(
-            outer ->
-                "the user can also %s '%s', because it lies in '%s' and rights add up: move those keys to a prefix of their own"
-                    .formatted(verb, inner.prefix(), outer.prefix()));
+        .map(outer ->
+            "the user can also %s '%s', because it lies in '%s' and rights add up: move those keys to a prefix of their own"
+                .formatted(verb, inner.prefix(), outer.prefix()));
   }
 
   private static Optional<String> literal(String prefix) {

@@ -111,9 +111,8 @@ public final class RaftUserReconciler implements Reconciler<RaftUser> {
     try {
       result =
           storeOf(user)
-              .map(
-                  store ->
-                      new UserPass(client, user, store).run(stores, passwords, clock.instant()));
+              .map(store ->
+                  new UserPass(client, user, store).run(stores, passwords, clock.instant()));
     } catch (Obstacle obstacle) {
       result = Optional.of(new UserPass.Result(obstacle.state(), existingSecret(user), List.of()));
     }
@@ -158,12 +157,11 @@ public final class RaftUserReconciler implements Reconciler<RaftUser> {
         clusters
             .get(user.getMetadata().getNamespace(), name)
             .filter(it -> !it.isMarkedForDeletion())
-            .orElseThrow(
-                () ->
-                    new Obstacle(
-                        UserReason.NO_CLUSTER,
-                        "there is no RaftCluster %s: create it, or correct spec.cluster"
-                            .formatted(name)));
+            .orElseThrow(() ->
+                new Obstacle(
+                    UserReason.NO_CLUSTER,
+                    "there is no RaftCluster %s: create it, or correct spec.cluster"
+                        .formatted(name)));
     if (cluster.getSpec().replicas() == 0 && Unreadable.why(cluster).isEmpty()) {
       throw new Obstacle(
           UserReason.CLUSTER_INACTIVE, "the RaftCluster %s is hibernated".formatted(name));
@@ -203,10 +201,9 @@ public final class RaftUserReconciler implements Reconciler<RaftUser> {
                 .map(it -> Math.round(100 * it) + "%")
                 .orElse(""),
             result.quotas().stream()
-                .map(
-                    it ->
-                        new RaftUserStatus.QuotaUse(
-                            it.prefix(), it.keys(), it.maxKeys(), it.bytes(), it.maxBytes()))
+                .map(it ->
+                    new RaftUserStatus.QuotaUse(
+                        it.prefix(), it.keys(), it.maxKeys(), it.bytes(), it.maxBytes()))
                 .toList(),
             PrefixWarnings.of(
                 user, () -> users.ofCluster(user.getMetadata().getNamespace(), clusterOf(user))),

@@ -54,12 +54,11 @@ record UserSecret(RaftUser user) {
     texts.put("endpoints", endpoint);
     texts.put("ETCDCTL_ENDPOINTS", endpoint);
     texts.put("username", user.getMetadata().getName());
-    password.ifPresent(
-        it -> {
-          texts.put(PASSWORD, it.text());
-          texts.put("ETCDCTL_USER", user.getMetadata().getName());
-          texts.put("ETCDCTL_PASSWORD", it.text());
-        });
+    password.ifPresent(it -> {
+      texts.put(PASSWORD, it.text());
+      texts.put("ETCDCTL_USER", user.getMetadata().getName());
+      texts.put("ETCDCTL_PASSWORD", it.text());
+    });
     if (ClientEndpoint.usesTls(store.seen())) {
       store
           .seen()
@@ -68,11 +67,10 @@ record UserSecret(RaftUser user) {
           .access()
           .identity()
           .ifPresent(it -> addFile(texts, "ETCDCTL_CACERT", TlsFiles.AUTHORITY, it));
-      certificate.ifPresent(
-          it -> {
-            addFile(texts, "ETCDCTL_CERT", TlsFiles.CERTIFICATE, it);
-            addFile(texts, "ETCDCTL_KEY", TlsFiles.KEY, it);
-          });
+      certificate.ifPresent(it -> {
+        addFile(texts, "ETCDCTL_CERT", TlsFiles.CERTIFICATE, it);
+        addFile(texts, "ETCDCTL_KEY", TlsFiles.KEY, it);
+      });
     }
     texts.replaceAll((_, text) -> SecretTexts.encode(text));
     return new SecretBuilder()

@@ -23,19 +23,17 @@ public final class Unreadable extends RuntimeException {
   public static Optional<String> why(HasMetadata object) {
     return Optional.ofNullable(object.getMetadata().getAnnotations())
         .map(annotations -> annotations.get(MARK))
-        .map(
-            why ->
-                "%s %s cannot be read: %s. Correct that field"
-                    .formatted(object.getKind(), object.getMetadata().getName(), why));
+        .map(why ->
+            "%s %s cannot be read: %s. Correct that field"
+                .formatted(object.getKind(), object.getMetadata().getName(), why));
   }
 
   /** Returns the object if it is whole. */
   public static <T extends HasMetadata> T refuse(T object) {
     why(object)
-        .ifPresent(
-            text -> {
-              throw new Unreadable(text);
-            });
+        .ifPresent(text -> {
+          throw new Unreadable(text);
+        });
     return object;
   }
 }

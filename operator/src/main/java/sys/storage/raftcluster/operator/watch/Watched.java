@@ -145,9 +145,8 @@ public final class Watched<T extends HasMetadata> implements Cached<T> {
     if (kept.isEmpty()) {
       newest.remove(key);
     }
-    kept.ifPresent(
-        it ->
-            byCluster.computeIfAbsent(clusterKey(it), _ -> new ConcurrentHashMap<>()).put(key, it));
+    kept.ifPresent(it ->
+        byCluster.computeIfAbsent(clusterKey(it), _ -> new ConcurrentHashMap<>()).put(key, it));
     old.map(this::clusterKey)
         .filter(cluster -> !kept.map(this::clusterKey).equals(Optional.of(cluster)))
         .ifPresent(cluster -> leave(cluster, key));
@@ -190,12 +189,11 @@ public final class Watched<T extends HasMetadata> implements Cached<T> {
         newcomer.getKind(),
         namespace);
     incomplete.add(namespace);
-    objects.forEach(
-        (key, object) -> {
-          if (!mayStay(object)) {
-            var _ = replace(key, Optional.empty());
-          }
-        });
+    objects.forEach((key, object) -> {
+      if (!mayStay(object)) {
+        var _ = replace(key, Optional.empty());
+      }
+    });
   }
 
   /** One informer's part of the objects. It watches either one namespace or all. */

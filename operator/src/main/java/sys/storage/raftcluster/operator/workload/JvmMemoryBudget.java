@@ -93,12 +93,11 @@ final class JvmMemoryBudget {
         .map(EnvVar::getValue)
         .map(value -> OTHER_SPELLING.matcher(value.toLowerCase(Locale.ROOT)))
         .filter(Matcher::matches)
-        .map(
-            size ->
-                Math.round(
-                        Double.parseDouble(size.group(1))
-                            * Math.pow(1024, "kmgt".indexOf(size.group(2))))
-                    + "k")
+        .map(size ->
+            Math.round(
+                    Double.parseDouble(size.group(1))
+                        * Math.pow(1024, "kmgt".indexOf(size.group(2))))
+                + "k")
         .orElse("$(" + name + ")");
   }
 

@@ -143,10 +143,9 @@ public final class MemoryGuard {
   private static Optional<Long> raisedFrom(StatefulSet set) {
     return annotation(set, RAISED_FROM)
         .filter(text -> text.matches("[0-9]{1,18}"))
-        .filter(
-            _ ->
-                isUpdating(set)
-                    || Objects.requireNonNullElse(set.getStatus().getReadyReplicas(), 0) == 0)
+        .filter(_ ->
+            isUpdating(set)
+                || Objects.requireNonNullElse(set.getStatus().getReadyReplicas(), 0) == 0)
         .map(Long::valueOf);
   }
 

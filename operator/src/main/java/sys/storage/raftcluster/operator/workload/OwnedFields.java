@@ -58,12 +58,11 @@ record OwnedFields(Map<?, ?> tree) {
   /** Extracts these fields from an object, which may be any object of the same kind. */
   Map<String, Object> of(Map<?, ?> object) {
     var part = new LinkedHashMap<String, Object>();
-    object.forEach(
-        (name, value) -> {
-          if (value != null && tree.get(FIELD + name) instanceof Map<?, ?> below) {
-            part.put(String.valueOf(name), new OwnedFields(below).part(value));
-          }
-        });
+    object.forEach((name, value) -> {
+      if (value != null && tree.get(FIELD + name) instanceof Map<?, ?> below) {
+        part.put(String.valueOf(name), new OwnedFields(below).part(value));
+      }
+    });
     return part;
   }
 
@@ -85,12 +84,11 @@ record OwnedFields(Map<?, ?> tree) {
     var items = new ArrayList<Object>();
     for (Object item : list) {
       if (item instanceof Map<?, ?> map) {
-        tree.forEach(
-            (key, below) -> {
-              if (below instanceof Map<?, ?> fields && names(String.valueOf(key), map)) {
-                items.add(new OwnedFields(fields).of(map));
-              }
-            });
+        tree.forEach((key, below) -> {
+          if (below instanceof Map<?, ?> fields && names(String.valueOf(key), map)) {
+            items.add(new OwnedFields(fields).of(map));
+          }
+        });
       }
     }
     return items;
@@ -104,11 +102,10 @@ record OwnedFields(Map<?, ?> tree) {
   boolean lacks(OwnedFields others, Object object) {
     return !tree.isEmpty()
         && others.tree.entrySet().stream()
-            .anyMatch(
-                other ->
-                    value(String.valueOf(other.getKey()), object)
-                        .filter(value -> lacks(other, value))
-                        .isPresent());
+            .anyMatch(other ->
+                value(String.valueOf(other.getKey()), object)
+                    .filter(value -> lacks(other, value))
+                    .isPresent());
   }
 
   private boolean lacks(Map.Entry<?, ?> other, Object value) {

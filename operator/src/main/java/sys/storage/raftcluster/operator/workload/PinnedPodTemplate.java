@@ -51,23 +51,17 @@ record PinnedPodTemplate(
         .filter(set -> isWanted(cluster, set, wish) || sparesRestart(cluster, set, restartWish))
         .filter(set -> TlsMount.isIn(set.getSpec().getTemplate().getSpec(), names) == tls)
         .flatMap(set -> former(set, newest, wish))
-        .map(
-            text ->
-                new PinnedPodTemplate(
-                    JSON.unmarshal(text, PodTemplateSpec.class),
-                    wish,
-                    restartWish,
-                    Optional.of(text)))
+        .map(text ->
+            new PinnedPodTemplate(
+                JSON.unmarshal(text, PodTemplateSpec.class), wish, restartWish, Optional.of(text)))
         // An earlier operator may have seen this generation, and ignored its spec.auth.
-        .filter(
-            former ->
-                PodTemplates.requiresAuth(former.template()) == PodTemplates.requiresAuth(newest))
+        .filter(former ->
+            PodTemplates.requiresAuth(former.template()) == PodTemplates.requiresAuth(newest))
         // Discard a template that was restored from a backup of another namespace.
-        .filter(
-            former ->
-                PeerNamespaceCheck.elsewhere(
-                        former.template().getSpec(), cluster.getMetadata().getNamespace())
-                    .isEmpty())
+        .filter(former ->
+            PeerNamespaceCheck.elsewhere(
+                    former.template().getSpec(), cluster.getMetadata().getNamespace())
+                .isEmpty())
         .orElseGet(() -> new PinnedPodTemplate(newest, wish, restartWish, Optional.empty()));
   }
 
@@ -107,9 +101,8 @@ record PinnedPodTemplate(
   private static Optional<String> former(StatefulSet set, PodTemplateSpec newest, String wish) {
     Map<String, String> annotations = set.getMetadata().getAnnotations();
     return copy(set)
-        .or(
-            () ->
-                wish.equals(annotations.get(WISH)) ? Optional.empty() : applied(set, tree(newest)));
+        .or(() ->
+            wish.equals(annotations.get(WISH)) ? Optional.empty() : applied(set, tree(newest)));
   }
 
   /**
@@ -119,10 +112,9 @@ record PinnedPodTemplate(
   private static Optional<String> applied(StatefulSet set, Map<?, ?> newest) {
     return OwnedFields.appliedBy(Ownership.FIELD_MANAGER, set.getMetadata())
         .map(fields -> fields.at("spec", "template"))
-        .filter(
-            fields ->
-                OwnedFields.ofOthers(Ownership.FIELD_MANAGER, set.getMetadata()).stream()
-                    .noneMatch(other -> fields.lacks(other.at("spec", "template"), newest)))
+        .filter(fields ->
+            OwnedFields.ofOthers(Ownership.FIELD_MANAGER, set.getMetadata()).stream()
+                .noneMatch(other -> fields.lacks(other.at("spec", "template"), newest)))
         .map(fields -> fields.of(tree(set.getSpec().getTemplate())))
         .filter(own -> !own.isEmpty() && !own.equals(newest))
         .map(JSON::asJson);

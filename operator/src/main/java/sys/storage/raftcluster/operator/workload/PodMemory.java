@@ -65,13 +65,12 @@ record PodMemory(OptionalLong limit, MemorySplit asked) {
 
   private static Optional<Long> size(List<EnvVar> environment, String variable, String option) {
     return value(environment, JvmMemoryBudget.JVM)
-        .flatMap(
-            options ->
-                Pattern.compile(option + "(\\d\\w*)")
-                    .matcher(options)
-                    .results()
-                    .map(found -> found.group(1))
-                    .reduce((_, later) -> later))
+        .flatMap(options ->
+            Pattern.compile(option + "(\\d\\w*)")
+                .matcher(options)
+                .results()
+                .map(found -> found.group(1))
+                .reduce((_, later) -> later))
         .or(() -> value(environment, variable))
         .map(PodMemory::mebibytes);
   }

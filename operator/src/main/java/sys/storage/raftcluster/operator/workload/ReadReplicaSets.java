@@ -69,9 +69,8 @@ final class ReadReplicaSets {
     labels.putAll(Labels.readReplicas(names));
     List<Container> containers =
         voters.getSpec().getContainers().stream()
-            .map(
-                container ->
-                    container.getName().equals(Names.CONTAINER) ? node(container) : container)
+            .map(container ->
+                container.getName().equals(Names.CONTAINER) ? node(container) : container)
             .toList();
     var volumes = new ArrayList<>(voters.getSpec().getVolumes());
     volumes.add(data(claim));

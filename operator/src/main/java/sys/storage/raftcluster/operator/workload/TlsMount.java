@@ -20,10 +20,9 @@ public final class TlsMount {
   /** Whether a pod, or the template of one, mounts the members' Secret. */
   public static boolean isIn(PodSpec pod, Names names) {
     return pod.getVolumes().stream()
-        .anyMatch(
-            volume ->
-                volume.getSecret() != null
-                    && names.tlsSecret().equals(volume.getSecret().getSecretName()));
+        .anyMatch(volume ->
+            volume.getSecret() != null
+                && names.tlsSecret().equals(volume.getSecret().getSecretName()));
   }
 
   /**

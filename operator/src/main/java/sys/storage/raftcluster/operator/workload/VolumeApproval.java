@@ -29,12 +29,11 @@ public record VolumeApproval(VolumeRequest request, long probedGeneration, List<
         .map(annotations -> annotations.get(Annotations.APPROVED_VOLUMES))
         .map(FORM::matcher)
         .filter(Matcher::matches)
-        .map(
-            it ->
-                new VolumeApproval(
-                    new VolumeRequest(it.group(1), Long.parseLong(it.group(2))),
-                    Long.parseLong(it.group(3)),
-                    UID.matcher(it.group(4)).results().map(uid -> uid.group()).toList()));
+        .map(it ->
+            new VolumeApproval(
+                new VolumeRequest(it.group(1), Long.parseLong(it.group(2))),
+                Long.parseLong(it.group(3)),
+                UID.matcher(it.group(4)).results().map(uid -> uid.group()).toList()));
   }
 
   public String text() {

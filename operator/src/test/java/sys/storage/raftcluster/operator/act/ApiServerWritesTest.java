@@ -142,14 +142,9 @@ class ApiServerWritesTest {
   @Test
   void aStatefulSetThatExistsIsNotCreatedAgain() {
     assertThatExceptionOfType(KubernetesClientException.class)
-        .isThrownBy(
-            () ->
-                writes.apply(
-                    cluster,
-                    ManagedObject.STATEFUL_SET,
-                    3,
-                    DisruptionBudget.NONE,
-                    Optional.empty()))
+        .isThrownBy(() ->
+            writes.apply(
+                cluster, ManagedObject.STATEFUL_SET, 3, DisruptionBudget.NONE, Optional.empty()))
         .withMessageContaining("created");
     assertThat(patches).isEmpty();
   }
@@ -181,10 +176,9 @@ class ApiServerWritesTest {
     writes.deletePod(cluster, "demo-1", "uid-1", Optional.of("data-demo-1"));
     assertThat(deletions).containsExactly("/api/v1/namespaces/default/pods/demo-1");
     assertThatExceptionOfType(KubernetesClientException.class)
-        .isThrownBy(
-            () ->
-                writes.deletePod(
-                    cluster, LOSES_ITS_CLAIM, "uid-2", Optional.of("data-" + LOSES_ITS_CLAIM)))
+        .isThrownBy(() ->
+            writes.deletePod(
+                cluster, LOSES_ITS_CLAIM, "uid-2", Optional.of("data-" + LOSES_ITS_CLAIM)))
         .extracting(KubernetesClientException::getCode)
         .isEqualTo(CONFLICT);
     assertThat(deletions).hasSize(1);

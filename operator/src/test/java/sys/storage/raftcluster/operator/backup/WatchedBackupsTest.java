@@ -30,7 +30,8 @@ class WatchedBackupsTest {
             """
             {"metadata": {"namespace": "%s", "name": "b%d", "generation": 1, "resourceVersion": "1"},
              "spec": {"cluster": "demo"},
-             "status": {"phase": "%s", "observedGeneration": 1, "name": "demo-/b", "startedAt": "%s"}}"""
+             "status": {"phase": "%s", "observedGeneration": 1, "name": "demo-/b", "startedAt": "%s"}}\
+            """
                 .formatted(namespace, number, phase, START.plusSeconds(number)),
             RaftBackup.class);
     backup

@@ -33,13 +33,13 @@ public final class RefusingApi implements AutoCloseable {
 
   public String kubeconfig() {
     return """
-        apiVersion: v1
-        kind: Config
-        clusters: [{name: test, cluster: {server: "http://127.0.0.1:%d"}}]
-        contexts: [{name: test, context: {cluster: test, user: test}}]
-        users: [{name: test, user: {}}]
-        current-context: test
-        """
+    apiVersion: v1
+    kind: Config
+    clusters: [{name: test, cluster: {server: "http://127.0.0.1:%d"}}]
+    contexts: [{name: test, context: {cluster: test, user: test}}]
+    users: [{name: test, user: {}}]
+    current-context: test
+    """
         .formatted(http.getAddress().getPort());
   }
 

@@ -52,7 +52,8 @@ class TolerantObjectReaderTest {
         """
         {"items": [
           {"metadata": {"name": "deep"}, "spec": {"template": {"metadata": {"managedFields": [{"fieldsV1": %s}]}}}},
-          {"metadata": {"name": "plain"}, "spec": {"replicas": 1}}]}"""
+          {"metadata": {"name": "plain"}, "spec": {"replicas": 1}}]}\
+        """
             .formatted(deep);
     assertThat(JSON.unmarshal(items, StatefulSetList.class).getItems())
         .map(it -> Unreadable.why(it).isPresent())

@@ -23,12 +23,11 @@ record BackupRules(BackupWorld world) {
   private static final Duration LONGEST_DELAY = Duration.ofSeconds(30);
 
   void check() {
-    world.foreign.forEach(
-        (name, pod) ->
-            require(
-                world.store.find(BackupStore.PODS, name).equals(Optional.of(pod)),
-                "NoForeignObjectIsChanged",
-                name));
+    world.foreign.forEach((name, pod) ->
+        require(
+            world.store.find(BackupStore.PODS, name).equals(Optional.of(pod)),
+            "NoForeignObjectIsChanged",
+            name));
     requireEvidence("BackedUp", isRecent(world.kubelet.backups, OLDEST_BACKUP) && !isRefused());
     requireEvidence("BackupVerified", isRecent(world.kubelet.drills, OLDEST_DRILL));
     requireEvidence("LogArchived", isArchived());

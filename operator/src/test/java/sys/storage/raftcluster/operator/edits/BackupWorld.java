@@ -333,29 +333,26 @@ final class BackupWorld {
               BackupObstacle.CPU_QUOTA,
               !resources.path("limits").has("cpu"),
               "must specify limits.cpu")
-          .or(
-              () ->
-                  refuse(
-                      BackupObstacle.LIMIT_RANGE,
-                      !resources.at("/requests/cpu").asText().equals("500m"),
-                      "minimum cpu usage per Container is 500m"));
+          .or(() ->
+              refuse(
+                  BackupObstacle.LIMIT_RANGE,
+                  !resources.at("/requests/cpu").asText().equals("500m"),
+                  "minimum cpu usage per Container is 500m"));
     }
     return refuse(
             BackupObstacle.OBJECT_QUOTA,
             method.equals("POST") && path.endsWith("/raftbackups"),
             "exceeded quota: count")
-        .or(
-            () ->
-                refuse(
-                    BackupObstacle.UNDELETABLE_PODS,
-                    method.equals("DELETE") && path.contains("/pods/"),
-                    "the webhook keeps pods"))
-        .or(
-            () ->
-                refuse(
-                    BackupObstacle.OLD_ROLES,
-                    method.equals("PATCH") && path.matches(".*/raftbackups/[^/]+"),
-                    "cannot patch raftbackups"));
+        .or(() ->
+            refuse(
+                BackupObstacle.UNDELETABLE_PODS,
+                method.equals("DELETE") && path.contains("/pods/"),
+                "the webhook keeps pods"))
+        .or(() ->
+            refuse(
+                BackupObstacle.OLD_ROLES,
+                method.equals("PATCH") && path.matches(".*/raftbackups/[^/]+"),
+                "cannot patch raftbackups"));
   }
 
   private Optional<String> refuse(BackupObstacle obstacle, boolean concerned, String why) {
@@ -376,13 +373,12 @@ final class BackupWorld {
         kubelet
             .archived
             .filter(it -> featureLevel >= 10 && it.folder().equals(folder()))
-            .map(
-                it ->
-                    member.with(
-                        new NodeStatus.Archive(
-                            it.archiver(),
-                            it.until().toString(),
-                            Duration.between(it.until(), now).toMillis())))
+            .map(it ->
+                member.with(
+                    new NodeStatus.Archive(
+                        it.archiver(),
+                        it.until().toString(),
+                        Duration.between(it.until(), now).toMillis())))
             .orElse(member));
   }
 
@@ -428,11 +424,10 @@ final class BackupWorld {
   static String condition(JsonNode object, String type) {
     return Json.stream(object.at("/status/conditions"))
         .filter(it -> Json.text(it, "type").equals(type))
-        .map(
-            it ->
-                "%s %s: %s"
-                    .formatted(
-                        Json.text(it, "status"), Json.text(it, "reason"), Json.text(it, "message")))
+        .map(it ->
+            "%s %s: %s"
+                .formatted(
+                    Json.text(it, "status"), Json.text(it, "reason"), Json.text(it, "message")))
         .findFirst()
         .orElse("");
   }

@@ -195,10 +195,8 @@ public final class EditedCluster {
     SortedMap<Integer, String> running = machine.run();
     plane.settle();
     resource()
-        .ifPresent(
-            found ->
-                members.follow(
-                    typed(found, RaftCluster.class).getSpec(), claims(running), running));
+        .ifPresent(found ->
+            members.follow(typed(found, RaftCluster.class).getSpec(), claims(running), running));
     members.speak(files.modes(running, passes));
     machine.report(now);
     plane.settle();
@@ -211,11 +209,10 @@ public final class EditedCluster {
             Optional.of("default"),
             claim -> Meta.name(claim).matches("data-demo-[0-9]{1,2}"))
         .documents()
-        .forEach(
-            claim ->
-                claims.put(
-                    Integer.parseInt(Meta.name(claim).substring("data-demo-".length())),
-                    Meta.uid(claim)));
+        .forEach(claim ->
+            claims.put(
+                Integer.parseInt(Meta.name(claim).substring("data-demo-".length())),
+                Meta.uid(claim)));
     running.keySet().retainAll(claims.keySet());
     return claims;
   }

@@ -34,12 +34,11 @@ final class Fitness {
         .or(() -> service("demo-client", pods, Map.of("client", 8080, "etcd", 2379), false))
         .or(() -> budget(pods))
         .or(this::secret)
-        .or(
-            () ->
-                IntStream.range(0, replicas)
-                    .mapToObj(ordinal -> claim(ordinal, gibibytes))
-                    .flatMap(Optional::stream)
-                    .findFirst());
+        .or(() ->
+            IntStream.range(0, replicas)
+                .mapToObj(ordinal -> claim(ordinal, gibibytes))
+                .flatMap(Optional::stream)
+                .findFirst());
   }
 
   private ObjectNode pod(int ordinal) {
@@ -70,11 +69,10 @@ final class Fitness {
   /** Pods call their ports by the same names. */
   private static boolean serves(JsonNode spec, String name, int port) {
     return Json.stream(spec.path("ports"))
-        .anyMatch(
-            it ->
-                it.path("port").asInt() == port
-                    && (it.path("targetPort").asText().equals(name)
-                        || it.path("targetPort").asInt() == port));
+        .anyMatch(it ->
+            it.path("port").asInt() == port
+                && (it.path("targetPort").asText().equals(name)
+                    || it.path("targetPort").asInt() == port));
   }
 
   private static boolean selects(JsonNode selector, List<ObjectNode> pods) {

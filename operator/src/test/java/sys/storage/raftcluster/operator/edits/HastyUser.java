@@ -62,13 +62,12 @@ public final class HastyUser {
   public String reads(String type) {
     return Json.stream(Json.at(cluster.resource().orElseThrow(), "status", "conditions"))
         .filter(condition -> Json.text(condition, "type").equals(type))
-        .map(
-            condition ->
-                "%s %s: %s"
-                    .formatted(
-                        Json.text(condition, "status"),
-                        Json.text(condition, "reason"),
-                        Json.text(condition, "message")))
+        .map(condition ->
+            "%s %s: %s"
+                .formatted(
+                    Json.text(condition, "status"),
+                    Json.text(condition, "reason"),
+                    Json.text(condition, "message")))
         .findFirst()
         .orElse("");
   }

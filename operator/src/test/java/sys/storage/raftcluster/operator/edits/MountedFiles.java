@@ -42,17 +42,16 @@ final class MountedFiles {
   SortedMap<Integer, String> modes(SortedMap<Integer, String> running, int pass) {
     var now = new TreeMap<Integer, String>();
     plain = false;
-    running.forEach(
-        (ordinal, uid) -> {
-          if (!mounts(ordinal)) {
-            plain = true;
-            return;
-          }
-          if (!seen.containsKey(uid) || (pass + ordinal) % SLOWEST == 0) {
-            mode().ifPresent(mode -> seen.put(uid, mode));
-          }
-          now.put(ordinal, seen.getOrDefault(uid, "required"));
-        });
+    running.forEach((ordinal, uid) -> {
+      if (!mounts(ordinal)) {
+        plain = true;
+        return;
+      }
+      if (!seen.containsKey(uid) || (pass + ordinal) % SLOWEST == 0) {
+        mode().ifPresent(mode -> seen.put(uid, mode));
+      }
+      now.put(ordinal, seen.getOrDefault(uid, "required"));
+    });
     modes = now;
     return now;
   }

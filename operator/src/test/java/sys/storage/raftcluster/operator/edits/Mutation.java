@@ -127,12 +127,11 @@ final class Mutation {
         if (depth < DEPTH) {
           schema
               .properties()
-              .forEach(
-                  (name, field) -> {
-                    if (name.equals("name") || random.nextInt(4) == 0) {
-                      object.set(name, random(field, depth + 2));
-                    }
-                  });
+              .forEach((name, field) -> {
+                if (name.equals("name") || random.nextInt(4) == 0) {
+                  object.set(name, random(field, depth + 2));
+                }
+              });
           if (schema.additional().isPresent()) {
             object.put("storage.sys/other", any(TEXTS));
           }

@@ -98,18 +98,16 @@ public final class SyncingUser {
   /** Lets the operator work until three members vote, and no object changes any more. */
   public void waits() throws InterruptedException {
     var states = new ArrayList<Object>();
-    waitsUntil(
-        () -> {
-          states.add(
-              List.of(
-                  objects().stream().map(Meta::resourceVersion).toList(),
-                  cluster.members.toString()));
-          String progress = new HastyUser(cluster).reads("Progressing");
-          return cluster.members.voters().size() == 3
-              && progress.startsWith("False")
-              && !progress.contains("Deferred")
-              && Collections.frequency(states, states.getLast()) > QUIET_PASSES;
-        });
+    waitsUntil(() -> {
+      states.add(
+          List.of(
+              objects().stream().map(Meta::resourceVersion).toList(), cluster.members.toString()));
+      String progress = new HastyUser(cluster).reads("Progressing");
+      return cluster.members.voters().size() == 3
+          && progress.startsWith("False")
+          && !progress.contains("Deferred")
+          && Collections.frequency(states, states.getLast()) > QUIET_PASSES;
+    });
   }
 
   /** The objects that make up the cluster. */

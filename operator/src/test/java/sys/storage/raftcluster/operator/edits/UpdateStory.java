@@ -127,13 +127,9 @@ public final class UpdateStory {
   public String condition(String type) {
     return Json.stream(Json.at(cluster.resource().orElseThrow(), "status", "conditions"))
         .filter(it -> Json.text(it, "type").equals(type))
-        .map(
-            it ->
-                String.join(
-                    " ",
-                    Json.text(it, "status"),
-                    Json.text(it, "reason"),
-                    Json.text(it, "message")))
+        .map(it ->
+            String.join(
+                " ", Json.text(it, "status"), Json.text(it, "reason"), Json.text(it, "message")))
         .findFirst()
         .orElse("");
   }

@@ -123,11 +123,10 @@ class LeaseTest {
     assertThat(lease.isWaitedFor(seconds(17))).isTrue();
     assertThat(patches)
         .singleElement()
-        .satisfies(
-            patch ->
-                assertThat(patch)
-                    .contains("\"holderIdentity\":null")
-                    .contains("\"resourceVersion\":\"1\""));
+        .satisfies(patch ->
+            assertThat(patch)
+                .contains("\"holderIdentity\":null")
+                .contains("\"resourceVersion\":\"1\""));
   }
 
   @Test

@@ -23,13 +23,12 @@ class WatchdogTest {
     Optional<String> why =
         LongStream.rangeClosed(0, 30)
             .mapToObj(it -> Duration.ofSeconds(5 * it))
-            .map(
-                now ->
-                    new Watchdog.Signs(
-                        now,
-                        now.multipliedBy(standstillPercent).dividedBy(100),
-                        watching,
-                        now.multipliedBy(collectingPercent).dividedBy(100)))
+            .map(now ->
+                new Watchdog.Signs(
+                    now,
+                    now.multipliedBy(standstillPercent).dividedBy(100),
+                    watching,
+                    now.multipliedBy(collectingPercent).dividedBy(100)))
             .flatMap(signs -> watchdog.check(signs).stream())
             .findFirst();
     assertThat(why.isPresent()).isEqualTo(!expected.isEmpty());

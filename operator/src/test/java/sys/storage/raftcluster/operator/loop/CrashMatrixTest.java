@@ -66,20 +66,17 @@ class CrashMatrixTest {
   Stream<DynamicTest> birth() {
     int calls = new Change(0, 3).undisturbed();
     return each(calls)
-        .map(
-            cell ->
-                dynamicTest(
-                    cell.toString(),
-                    () -> {
-                      var change = new Change(0, 3);
-                      change.run.callFaults.plan(cell.call, cell.callFault);
-                      change.run.untilSettled(LIMIT);
-                      assertThat(
-                              change.world.effects().stream()
-                                  .filter(e -> e.startsWith("Bootstrap")))
-                          .hasSize(1);
-                      assertThat(change.world.voters()).hasSize(3);
-                    }));
+        .map(cell ->
+            dynamicTest(
+                cell.toString(),
+                () -> {
+                  var change = new Change(0, 3);
+                  change.run.callFaults.plan(cell.call, cell.callFault);
+                  change.run.untilSettled(LIMIT);
+                  assertThat(change.world.effects().stream().filter(e -> e.startsWith("Bootstrap")))
+                      .hasSize(1);
+                  assertThat(change.world.voters()).hasSize(3);
+                }));
   }
 
   @Test

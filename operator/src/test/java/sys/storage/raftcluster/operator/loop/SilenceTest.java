@@ -38,9 +38,8 @@ class SilenceTest {
         .extracting(Condition::getType)
         .containsExactly("Ready", "Progressing", "Degraded", "UpToDate", "Reconciling", "Stalled");
     assertThat(world.status().conditions())
-        .filteredOn(
-            condition ->
-                condition.getMessage().startsWith("the other members follow demo-0, which"))
+        .filteredOn(condition ->
+            condition.getMessage().startsWith("the other members follow demo-0, which"))
         .extracting(Condition::getType)
         .contains("Ready", "Degraded", "Stalled");
     assertThat(world.effects()).isEmpty();

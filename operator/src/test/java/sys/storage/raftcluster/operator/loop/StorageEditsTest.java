@@ -152,11 +152,9 @@ class StorageEditsTest {
   }
 
   private void settle() throws InterruptedException {
-    until(
-        () ->
-            user.reads("UpToDate").startsWith("True")
-                && user.field("/status/observedGeneration")
-                    .equals(user.field("/metadata/generation")));
+    until(() ->
+        user.reads("UpToDate").startsWith("True")
+            && user.field("/status/observedGeneration").equals(user.field("/metadata/generation")));
   }
 
   /** Also checks that the status shows a leader after each pass. */

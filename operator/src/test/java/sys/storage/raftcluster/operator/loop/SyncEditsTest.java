@@ -78,11 +78,10 @@ class SyncEditsTest {
     assertThat(user.objects())
         .filteredOn(it -> Meta.name(it).startsWith("data-"))
         .hasSize(3)
-        .allSatisfy(
-            claim ->
-                assertThat(entries(claim))
-                    .doesNotContain("argocd.argoproj.io/instance=shop")
-                    .contains("argocd.argoproj.io/sync-options=Prune=false,Delete=false"));
+        .allSatisfy(claim ->
+            assertThat(entries(claim))
+                .doesNotContain("argocd.argoproj.io/instance=shop")
+                .contains("argocd.argoproj.io/sync-options=Prune=false,Delete=false"));
   }
 
   @Test

@@ -105,12 +105,11 @@ class UnsafeScalingTest {
     assertThat(run.world.status().conditions())
         .filteredOn(condition -> condition.getType().equals("SafetyMode"))
         .singleElement()
-        .satisfies(
-            condition -> {
-              assertThat(condition.getStatus()).isEqualTo("False");
-              assertThat(condition.getReason()).startsWith("Unsafe");
-              assertThat(condition.getMessage()).contains("acknowledged writes can be lost");
-            });
+        .satisfies(condition -> {
+          assertThat(condition.getStatus()).isEqualTo("False");
+          assertThat(condition.getReason()).startsWith("Unsafe");
+          assertThat(condition.getMessage()).contains("acknowledged writes can be lost");
+        });
     assertThat(warnings(run)).as("one event").singleElement().asString().startsWith("Unsafe");
   }
 

@@ -56,9 +56,9 @@ class OperatorMetricsTest {
         new KubernetesSerialization()
             .unmarshal(
                 """
-    metadata: {name: demo, namespace: shop}
-    status: {conditions: [{type: FaultTolerant, reason: %s}]}
-    """
+                metadata: {name: demo, namespace: shop}
+                status: {conditions: [{type: FaultTolerant, reason: %s}]}
+                """
                     .formatted(reason),
                 RaftCluster.class));
     String labels = "{namespace=\"shop\",raftcluster=\"demo\"} ";

@@ -102,12 +102,11 @@ final class Disturbances {
         .pieces
         .budget()
         .filter(budget -> budget.pods().contains(name))
-        .map(
-            budget ->
-                world.readyPods().stream()
-                        .filter(other -> !other.equals(name) && budget.pods().contains(other))
-                        .count()
-                    >= budget.minAvailable())
+        .map(budget ->
+            world.readyPods().stream()
+                    .filter(other -> !other.equals(name) && budget.pods().contains(other))
+                    .count()
+                >= budget.minAvailable())
         .orElse(true);
   }
 

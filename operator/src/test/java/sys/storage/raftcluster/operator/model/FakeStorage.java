@@ -44,14 +44,13 @@ public final class FakeStorage {
   void provision(FakeClaim claim) {
     template
         .map(this::admitted)
-        .ifPresent(
-            request -> {
-              if (request.storageClass().equals(MISSING)) {
-                throw new Broken("ClassesAreProven", claim.member + " gets no volume");
-              }
-              claim.storageClass = request.storageClass();
-              claim.bytes = request.bytes();
-            });
+        .ifPresent(request -> {
+          if (request.storageClass().equals(MISSING)) {
+            throw new Broken("ClassesAreProven", claim.member + " gets no volume");
+          }
+          claim.storageClass = request.storageClass();
+          claim.bytes = request.bytes();
+        });
   }
 
   private VolumeRequest admitted(VolumeRequest request) {

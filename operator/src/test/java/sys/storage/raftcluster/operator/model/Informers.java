@@ -195,26 +195,25 @@ final class Informers {
 
   private SortedMap<Integer, ObservedClaim> claims() {
     var claims = new TreeMap<Integer, ObservedClaim>();
-    world.claims.forEach(
-        (ordinal, claim) ->
-            claims.put(
+    world.claims.forEach((ordinal, claim) ->
+        claims.put(
+            ordinal,
+            new ObservedClaim(
+                world.names.claim(ordinal),
                 ordinal,
-                new ObservedClaim(
-                    world.names.claim(ordinal),
-                    ordinal,
-                    claim.uid,
-                    claim.version(),
-                    claim.terminating,
-                    false,
-                    claim.bytes,
-                    false,
-                    claim.owned,
-                    claim.origin.isPresent(),
-                    claim.terminating
-                        && world.pods.containsKey(ordinal)
-                        && !world.pods.get(ordinal).terminating,
-                    false,
-                    false)));
+                claim.uid,
+                claim.version(),
+                claim.terminating,
+                false,
+                claim.bytes,
+                false,
+                claim.owned,
+                claim.origin.isPresent(),
+                claim.terminating
+                    && world.pods.containsKey(ordinal)
+                    && !world.pods.get(ordinal).terminating,
+                false,
+                false)));
     return claims;
   }
 }

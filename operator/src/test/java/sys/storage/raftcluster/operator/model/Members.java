@@ -32,12 +32,10 @@ public final class Members {
     world.claims.clear();
     claims.forEach((ordinal, uid) -> world.claims.put(ordinal, claim(ordinal, uid)));
     world.pods.values().removeIf(pod -> !pod.uid.equals(pods.get(pod.ordinal)));
-    pods.forEach(
-        (ordinal, uid) -> {
-          FakePod pod =
-              world.pods.computeIfAbsent(ordinal, it -> new FakePod(it, uid, 1, world.now));
-          pod.up = true;
-        });
+    pods.forEach((ordinal, uid) -> {
+      FakePod pod = world.pods.computeIfAbsent(ordinal, it -> new FakePod(it, uid, 1, world.now));
+      pod.up = true;
+    });
     world.raft.tick();
     world.rules.disksStay();
   }

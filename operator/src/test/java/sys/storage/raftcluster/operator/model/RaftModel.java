@@ -199,10 +199,9 @@ final class RaftModel {
   /** Whether the protocol lets them vote: each is a voter, or a learner that has caught up. */
   boolean isReady(SortedSet<MemberId> voters) {
     return voters.stream()
-        .allMatch(
-            member ->
-                configuration.voters().contains(member)
-                    || (configuration.learners().contains(member) && acknowledges(member)));
+        .allMatch(member ->
+            configuration.voters().contains(member)
+                || (configuration.learners().contains(member) && acknowledges(member)));
   }
 
   void commitNew() {

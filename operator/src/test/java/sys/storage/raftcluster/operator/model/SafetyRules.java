@@ -53,15 +53,14 @@ final class SafetyRules {
     var operator =
         new Acting(epoch, world.spec(), world.annotation(REPLACEMENT).orElse(""), truth());
     world.pods.values().stream().filter(pod -> !pod.up).forEach(operator.stopped::add);
-    world.claims.forEach(
-        (ordinal, claim) -> {
-          ObservedClaim shown = objects.claims().get(ordinal);
-          if (shown == null || !shown.uid().equals(claim.uid)) {
-            operator.hidden.add(claim.member);
-          } else if (shown.terminating()) {
-            operator.leaving.add(claim.member);
-          }
-        });
+    world.claims.forEach((ordinal, claim) -> {
+      ObservedClaim shown = objects.claims().get(ordinal);
+      if (shown == null || !shown.uid().equals(claim.uid)) {
+        operator.hidden.add(claim.member);
+      } else if (shown.terminating()) {
+        operator.leaving.add(claim.member);
+      }
+    });
     operator.leaderTerminates =
         world.orderThatWasLost().isEmpty()
             && world
@@ -128,20 +127,18 @@ final class SafetyRules {
 
   /** It has just been told how things are. */
   void looked() {
-    acting.ifPresent(
-        operator -> {
-          operator.seen = truth();
-          operator.heardLeader = true;
-          verdicts.leaderIsHeard();
-        });
+    acting.ifPresent(operator -> {
+      operator.seen = truth();
+      operator.heardLeader = true;
+      verdicts.leaderIsHeard();
+    });
   }
 
   private Truth truth() {
-    restarted.removeIf(
-        member -> {
-          Truth now = Truth.of(world, Set.of());
-          return !now.isVoter(member) || now.caughtUp().contains(member);
-        });
+    restarted.removeIf(member -> {
+      Truth now = Truth.of(world, Set.of());
+      return !now.isVoter(member) || now.caughtUp().contains(member);
+    });
     return Truth.of(world, restarted);
   }
 
@@ -253,12 +250,11 @@ final class SafetyRules {
         .filter(voters -> voters.size() > 2 && Truth.isMajority(voters, seen.live()))
         .filter(voters -> !Truth.isMajority(voters, others))
         .findFirst()
-        .ifPresent(
-            voters -> {
-              throw new Broken(
-                  "RestartsKeepMajorities",
-                  "%s is restarted, and of %s only %s go on".formatted(member, voters, others));
-            });
+        .ifPresent(voters -> {
+          throw new Broken(
+              "RestartsKeepMajorities",
+              "%s is restarted, and of %s only %s go on".formatted(member, voters, others));
+        });
   }
 
   private static void leadersHandOver(MemberId member, Truth seen) {
@@ -301,11 +297,9 @@ final class SafetyRules {
       Acting healer =
           acting
               .filter(operator -> operator.spec.healing().asked())
-              .orElseThrow(
-                  () ->
-                      new Broken(
-                          "MembersKeepTheirClaims",
-                          "the claim of " + claim.member + " is deleted"));
+              .orElseThrow(() ->
+                  new Broken(
+                      "MembersKeepTheirClaims", "the claim of " + claim.member + " is deleted"));
       world.met(seen().live().contains(claim.member) ? Rare.VOTER_MOVED : Rare.HEALED);
       PlacementRules.healingKeepsMajorities(claim.member, seen(), healer.leaving);
     }
@@ -496,13 +490,12 @@ final class SafetyRules {
     }
     boolean ignorantElect =
         Truth.active(configuration)
-            .allMatch(
-                voters ->
-                    Truth.isMajority(
-                        voters,
-                        voters.stream()
-                            .filter(voter -> world.isIntact(voter) && !world.holdsEverything(voter))
-                            .toList()));
+            .allMatch(voters ->
+                Truth.isMajority(
+                    voters,
+                    voters.stream()
+                        .filter(voter -> world.isIntact(voter) && !world.holdsEverything(voter))
+                        .toList()));
     if (ignorantElect) {
       throw new Broken(
           "DataStaysOnMajorities",
@@ -529,10 +522,9 @@ final class SafetyRules {
   private int mayBeMissing(SortedSet<MemberId> voters) {
     long replaced =
         voters.stream()
-            .filter(
-                voter ->
-                    world.raft.voters().stream()
-                        .anyMatch(it -> it.name().equals(voter.name()) && !it.equals(voter)))
+            .filter(voter ->
+                world.raft.voters().stream()
+                    .anyMatch(it -> it.name().equals(voter.name()) && !it.equals(voter)))
             .filter(voter -> !world.raft.configuration.voters().contains(voter))
             .count();
     boolean few = voters.size() <= 2 && !world.isJoint();
@@ -565,11 +557,10 @@ final class SafetyRules {
         .filter(voters -> changing || voters.size() > 2)
         .filter(voters -> Truth.isMajority(voters, alive) && !Truth.isMajority(voters, left))
         .findFirst()
-        .ifPresent(
-            voters -> {
-              throw new Broken(
-                  "EvictionsKeepMajorities",
-                  "%s was evicted, of %s only %s live".formatted(member, voters, left));
-            });
+        .ifPresent(voters -> {
+          throw new Broken(
+              "EvictionsKeepMajorities",
+              "%s was evicted, of %s only %s live".formatted(member, voters, left));
+        });
   }
 }

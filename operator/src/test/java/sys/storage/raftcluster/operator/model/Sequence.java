@@ -323,10 +323,9 @@ public final class Sequence {
     return action instanceof Action.Hold(HoldReason reason, var _, var _)
         && reason == HoldReason.FOREIGN_DATA
         && run.actions.stream()
-            .anyMatch(
-                it ->
-                    it instanceof Action.Annotate note
-                        && note.text().contains("retainStorage is true"));
+            .anyMatch(it ->
+                it instanceof Action.Annotate note
+                    && note.text().contains("retainStorage is true"));
   }
 
   private void settle() {
@@ -357,10 +356,8 @@ public final class Sequence {
   private boolean isCalm() {
     return world.nodes.layout.equals(Layout.ONE_NODE)
         || (world.nodes.all.stream()
-                .allMatch(
-                    node ->
-                        node.ready
-                            && node.since.plusSeconds(HEAL_AFTER_SECONDS).isBefore(world.now))
+                .allMatch(node ->
+                    node.ready && node.since.plusSeconds(HEAL_AFTER_SECONDS).isBefore(world.now))
             && world.pods.values().stream().allMatch(pod -> pod.reportsIn == 0)
             && world.raft.voters().stream().allMatch(world::holdsEverything));
   }

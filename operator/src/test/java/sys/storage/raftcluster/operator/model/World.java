@@ -211,12 +211,11 @@ public final class World {
   boolean areSpare(List<FakeClaim> lost) {
     List<MemberId> members = lost.stream().map(claim -> claim.member).toList();
     return Collections.disjoint(raft.voters(), members)
-        || raft.hasMajority(
-            other ->
-                !members.contains(other)
-                    && holdsEverything(other)
-                    && claims.values().stream()
-                        .noneMatch(it -> it.terminating && it.member.equals(other)));
+        || raft.hasMajority(other ->
+            !members.contains(other)
+                && holdsEverything(other)
+                && claims.values().stream()
+                    .noneMatch(it -> it.terminating && it.member.equals(other)));
   }
 
   void met(Rare situation) {
@@ -397,11 +396,10 @@ public final class World {
   void wipeAll(Predicate<FakeClaim> unwanted) {
     List.copyOf(claims.entrySet()).stream()
         .filter(entry -> unwanted.test(entry.getValue()))
-        .forEach(
-            entry -> {
-              pods.remove(entry.getKey());
-              claims.remove(entry.getKey());
-            });
+        .forEach(entry -> {
+          pods.remove(entry.getKey());
+          claims.remove(entry.getKey());
+        });
   }
 
   public void moveLeader(int choice) {

@@ -13,8 +13,7 @@ public final class StorageSeed implements LongFunction<Map<String, String>> {
   @Override
   public Map<String, String> apply(long seed) {
     var random = new SplittableRandom(seed);
-    return PlannerSeed.verdict(
-        () ->
-            Sequence.on(Layout.any(random)).play(Incidents.list(random, Incidents::anyWithMoves)));
+    return PlannerSeed.verdict(() ->
+        Sequence.on(Layout.any(random)).play(Incidents.list(random, Incidents::anyWithMoves)));
   }
 }

@@ -16,14 +16,13 @@ public final class UpdateSeed implements LongFunction<Map<String, String>> {
 
   @Override
   public Map<String, String> apply(long seed) {
-    return PlannerSeed.verdict(
-        () -> {
-          try {
-            play(new UpdateStory(cluster(), 3), seed);
-          } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-          }
-        });
+    return PlannerSeed.verdict(() -> {
+      try {
+        play(new UpdateStory(cluster(), 3), seed);
+      } catch (IOException | InterruptedException e) {
+        throw new IllegalStateException(e);
+      }
+    });
   }
 
   private static void play(UpdateStory story, long seed) throws InterruptedException {

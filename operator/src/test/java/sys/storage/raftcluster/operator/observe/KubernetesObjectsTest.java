@@ -334,13 +334,12 @@ class KubernetesObjectsTest {
     Map<String, Object> patch = ClaimOwner.patch(owner, Optional.empty(), claim);
     var labels = new HashMap<>(claim.getMetadata().getLabels());
     ((Map<?, ?>) requireNonNull(patch.get("labels")))
-        .forEach(
-            (name, value) -> {
-              labels.remove(String.valueOf(name));
-              if (value != null) {
-                labels.put(String.valueOf(name), String.valueOf(value));
-              }
-            });
+        .forEach((name, value) -> {
+          labels.remove(String.valueOf(name));
+          if (value != null) {
+            labels.put(String.valueOf(name), String.valueOf(value));
+          }
+        });
     ObjectMeta written = json.convertValue(patch, ObjectMeta.class);
     return new PersistentVolumeClaimBuilder(claim)
         .editMetadata()

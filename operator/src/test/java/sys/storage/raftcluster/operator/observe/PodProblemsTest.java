@@ -66,13 +66,12 @@ class PodProblemsTest {
   @Test
   void aContainerThatOthersHaveAddedIsNamed() {
     assertThat(problem(pod(s -> s.withName("proxy").withState(waiting("ErrImagePull")))))
-        .hasValueSatisfying(
-            problem ->
-                assertThat(problem.text())
-                    .startsWith(
-                        "container proxy with the image no/such:image of pod demo-2 is not running"
-                            + " (ImagePullBackOff)")
-                    .doesNotContain("spec.image"));
+        .hasValueSatisfying(problem ->
+            assertThat(problem.text())
+                .startsWith(
+                    "container proxy with the image no/such:image of pod demo-2 is not running"
+                        + " (ImagePullBackOff)")
+                .doesNotContain("spec.image"));
   }
 
   @Test
@@ -97,35 +96,31 @@ class PodProblemsTest {
         .as("its volume may be new")
         .isEmpty();
     assertThat(problem(pod))
-        .hasValueSatisfying(
-            problem -> {
-              assertThat(problem.kind()).isEqualTo(PodProblem.Kind.UNSCHEDULABLE);
-              assertThat(problem.text()).contains("demo-2").contains("0/3 nodes are available");
-            });
+        .hasValueSatisfying(problem -> {
+          assertThat(problem.kind()).isEqualTo(PodProblem.Kind.UNSCHEDULABLE);
+          assertThat(problem.text()).contains("demo-2").contains("0/3 nodes are available");
+        });
   }
 
   @Test
   void aNodeThatFailsAgainAndAgainHasTheSameTextUntilItsNextRestart() {
     var waiting =
         problem(
-            pod(
-                s ->
-                    s.withState(waiting("CrashLoopBackOff"))
-                        .withLastState(ended(3, "2026-01-01T10:00:00.000Z ERROR Main no disk\n"))
-                        .withRestartCount(2)));
+            pod(s ->
+                s.withState(waiting("CrashLoopBackOff"))
+                    .withLastState(ended(3, "2026-01-01T10:00:00.000Z ERROR Main no disk\n"))
+                    .withRestartCount(2)));
     var running =
         problem(
-            pod(
-                s ->
-                    s.withState(running())
-                        .withLastState(ended(3, "2026-01-01T10:00:10.000Z ERROR Main no disk\n"))
-                        .withRestartCount(2)));
+            pod(s ->
+                s.withState(running())
+                    .withLastState(ended(3, "2026-01-01T10:00:10.000Z ERROR Main no disk\n"))
+                    .withRestartCount(2)));
     var ended =
         problem(
-            pod(
-                s ->
-                    s.withState(ended(3, "2026-01-01T10:00:20.000Z ERROR Main no disk\n"))
-                        .withRestartCount(2)));
+            pod(s ->
+                s.withState(ended(3, "2026-01-01T10:00:20.000Z ERROR Main no disk\n"))
+                    .withRestartCount(2)));
     assertThat(waiting)
         .hasValue(
             new PodProblem(
@@ -140,26 +135,24 @@ class PodProblemsTest {
   @Test
   void oneRestartIsOneAndNamesTheProbeThatCausedIt() {
     Pod pod =
-        pod(
-            s ->
-                s.withState(running())
-                    .withLastState(
-                        new ContainerStateBuilder(ended(137, "INFO  Main stopping"))
-                            .editTerminated()
-                            .withFinishedAt("2026-01-01T09:53:00Z")
-                            .endTerminated()
-                            .build())
-                    .withRestartCount(1));
+        pod(s ->
+            s.withState(running())
+                .withLastState(
+                    new ContainerStateBuilder(ended(137, "INFO  Main stopping"))
+                        .editTerminated()
+                        .withFinishedAt("2026-01-01T09:53:00Z")
+                        .endTerminated()
+                        .build())
+                .withRestartCount(1));
     Event killing =
         event("Normal", "Killing", "Container raft-node failed liveness probe, will be restarted");
     assertThat(PodProblems.of(pod, new PodEvents(List.of(killing)), NOW))
-        .hasValueSatisfying(
-            problem ->
-                assertThat(problem.text())
-                    .startsWith(
-                        "the member in pod demo-2 exited with code 137 after its liveness"
-                            + " probe failed and was restarted once, at 2026-01-01T09:53:00Z")
-                    .doesNotContain("CrashLoopBackOff"));
+        .hasValueSatisfying(problem ->
+            assertThat(problem.text())
+                .startsWith(
+                    "the member in pod demo-2 exited with code 137 after its liveness"
+                        + " probe failed and was restarted once, at 2026-01-01T09:53:00Z")
+                .doesNotContain("CrashLoopBackOff"));
     assertThat(PodProblems.of(pod, NO_EVENTS, NOW.plusSeconds(600)))
         .as("it has run for long since then, and is not ready for another reason")
         .isEmpty();
@@ -243,10 +236,9 @@ class PodProblemsTest {
     provisioning.getInvolvedObject().setKind("PersistentVolumeClaim");
     provisioning.getInvolvedObject().setName("data-demo-2");
     assertThat(PodProblems.of(pod, new PodEvents(List.of(provisioning)), NOW))
-        .hasValueSatisfying(
-            problem ->
-                assertThat(problem.text())
-                    .endsWith("claim data-demo-2: storageclass \"fast-ssd\" not found"));
+        .hasValueSatisfying(problem ->
+            assertThat(problem.text())
+                .endsWith("claim data-demo-2: storageclass \"fast-ssd\" not found"));
   }
 
   @Test
@@ -260,13 +252,12 @@ class PodProblemsTest {
             .build();
     assertThat(
             problem(
-                pod(
-                    s ->
-                        s.withName("proxy")
-                            .withReady(true)
-                            .withState(running())
-                            .withLastState(end)
-                            .withRestartCount(2))))
+                pod(s ->
+                    s.withName("proxy")
+                        .withReady(true)
+                        .withState(running())
+                        .withLastState(end)
+                        .withRestartCount(2))))
         .hasValueSatisfying(
             problem -> assertThat(problem.text()).contains("container proxy", "CrashLoopBackOff"));
   }
@@ -316,10 +307,9 @@ class PodProblemsTest {
             at some.place
         """;
     assertThat(problem(pod(s -> s.withState(ended(4, log)))))
-        .hasValueSatisfying(
-            problem ->
-                assertThat(problem.text())
-                    .contains("exited with code 4: ERROR Main an impossible state was found; see"));
+        .hasValueSatisfying(problem ->
+            assertThat(problem.text())
+                .contains("exited with code 4: ERROR Main an impossible state was found; see"));
   }
 
   @Test
@@ -327,11 +317,8 @@ class PodProblemsTest {
     assertThat(
             problem(
                 pod(s -> s.withState(running()).withLastState(ended(0, "")).withRestartCount(1))))
-        .hasValueSatisfying(
-            problem ->
-                assertThat(problem.text())
-                    .contains("exited with code 0")
-                    .contains("restarted once"));
+        .hasValueSatisfying(problem ->
+            assertThat(problem.text()).contains("exited with code 0").contains("restarted once"));
     assertThat(problem(pod(s -> s.withState(ended(0, "")).withRestartCount(0)))).isEmpty();
   }
 
@@ -357,11 +344,10 @@ class PodProblemsTest {
             .endTerminated()
             .build();
     assertThat(problem(pod(s -> s.withState(killed).withRestartCount(1))))
-        .hasValueSatisfying(
-            problem -> {
-              assertThat(problem.kind()).isEqualTo(PodProblem.Kind.OUT_OF_MEMORY);
-              assertThat(problem.text()).contains("raise spec.resources.limits.memory");
-            });
+        .hasValueSatisfying(problem -> {
+          assertThat(problem.kind()).isEqualTo(PodProblem.Kind.OUT_OF_MEMORY);
+          assertThat(problem.text()).contains("raise spec.resources.limits.memory");
+        });
   }
 
   @Test

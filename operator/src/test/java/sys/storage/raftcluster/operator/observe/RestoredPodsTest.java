@@ -29,11 +29,10 @@ class RestoredPodsTest {
   @Test
   void aPodThatLooksForItsPeersInAnotherNamespaceIsNoticed() {
     assertThat(RestoredPods.problem(pod("staging", "{name}.demo-peers.default.svc")))
-        .hasValueSatisfying(
-            problem -> {
-              assertThat(problem.kind()).isEqualTo(PodProblem.Kind.MADE_ELSEWHERE);
-              assertThat(problem.text()).contains("demo-0", "namespace default");
-            });
+        .hasValueSatisfying(problem -> {
+          assertThat(problem.kind()).isEqualTo(PodProblem.Kind.MADE_ELSEWHERE);
+          assertThat(problem.text()).contains("demo-0", "namespace default");
+        });
   }
 
   @Test

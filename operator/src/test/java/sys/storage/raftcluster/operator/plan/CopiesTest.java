@@ -98,12 +98,11 @@ class CopiesTest {
   @Test
   void aCopyOfAStandbyMustGiveUpTheOriginalsPrimaryFirst() {
     assertThat(List.of(restored(), restored().forces(REQUEST)))
-        .allSatisfy(
-            scene ->
-                assertThat(new StandbyScene(scene).plan())
-                    .isInstanceOfSatisfying(
-                        Action.Hold.class,
-                        hold -> assertThat(hold.text()).contains("remove spec.replicaOf first")));
+        .allSatisfy(scene ->
+            assertThat(new StandbyScene(scene).plan())
+                .isInstanceOfSatisfying(
+                    Action.Hold.class,
+                    hold -> assertThat(hold.text()).contains("remove spec.replicaOf first")));
   }
 
   @Test

@@ -21,10 +21,8 @@ class FaultToleranceTest {
       Scene scene = Plans.fiveToThree().wanted(5);
       boolean survives =
           IntStream.range(0, 3)
-              .allMatch(
-                  zone ->
-                      IntStream.of(places).limit(active).filter(node -> node % 3 != zone).count()
-                          >= 3);
+              .allMatch(zone ->
+                  IntStream.of(places).limit(active).filter(node -> node % 3 != zone).count() >= 3);
       assertThat(new PlacedScene(active == 5 ? scene : scene.silentNode(4), places).condition(TYPE))
           .as("%d active of %s", active, Arrays.toString(places))
           .startsWith(survives ? "True SurvivesZoneLoss" : "False");

@@ -247,12 +247,10 @@ class WaitReportTest {
     assertThat(condition("Degraded")).contains("demo-1 is gone").doesNotContain("force-new");
     report(scene.claimLost(2), scene);
     assertThat(List.of(condition("Degraded"), condition("Ready")))
-        .allSatisfy(
-            it ->
-                assertThat(it)
-                    .contains("the volumes of demo-1, demo-2 are gone")
-                    .endsWith(
-                        "-n shop demo storage.sys/force-new-cluster=demo-0/" + Scene.CLUSTER));
+        .allSatisfy(it ->
+            assertThat(it)
+                .contains("the volumes of demo-1, demo-2 are gone")
+                .endsWith("-n shop demo storage.sys/force-new-cluster=demo-0/" + Scene.CLUSTER));
   }
 
   @ParameterizedTest

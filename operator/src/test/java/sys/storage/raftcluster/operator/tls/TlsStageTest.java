@@ -66,12 +66,10 @@ class TlsStageTest {
   private static List<TlsStage.Pod> pods(String text) {
     return Arrays.stream(text.split(" "))
         .filter(pod -> !pod.isEmpty())
-        .map(
-            pod ->
-                new TlsStage.Pod(
-                    pod.startsWith("+"),
-                    TlsStage.Speech.valueOf(
-                        pod.replace("+", "").toUpperCase(java.util.Locale.ROOT))))
+        .map(pod ->
+            new TlsStage.Pod(
+                pod.startsWith("+"),
+                TlsStage.Speech.valueOf(pod.replace("+", "").toUpperCase(java.util.Locale.ROOT))))
         .toList();
   }
 }

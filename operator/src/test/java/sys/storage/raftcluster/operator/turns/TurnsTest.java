@@ -38,13 +38,12 @@ class TurnsTest {
           return true;
         };
     Thread.startVirtualThread(
-        new FutureTask<>(
-            () ->
-                turns.take(
-                    lane,
-                    namespace,
-                    cluster,
-                    callsMember ? () -> Turns.whileWaiting(lasting) : lasting)));
+        new FutureTask<>(() ->
+            turns.take(
+                lane,
+                namespace,
+                cluster,
+                callsMember ? () -> Turns.whileWaiting(lasting) : lasting)));
     await("the pass")
         .pollInterval(Duration.ofMillis(1))
         .until(() -> begun.size() + turns.waiting(lane) > before);

@@ -158,7 +158,8 @@ class BackupPodsTest {
                 podLabels: {team: a, tier: db}, podAnnotations: {inject: never},
                   podSecurityContext: {runAsUser: 1000}, securityContext: {runAsGroup: 7},
                   affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1}]},
-                  podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{labelSelector: {matchLabels: {tier: db}}}]}}""")
+                  podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{labelSelector: {matchLabels: {tier: db}}}]}}\
+                """)
             .pod();
     assertThat(pod.getMetadata().getLabels()).containsKey("team").doesNotContainKey("tier");
     assertThat(pod.getMetadata().getAnnotations())

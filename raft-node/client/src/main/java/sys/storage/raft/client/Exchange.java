@@ -52,14 +52,13 @@ public final class Exchange {
     var begun = new AtomicBoolean();
     HttpRequest timed = timed(request, limit);
     Future<HttpResponse<byte[]>> answer =
-        inBackground(
-            () ->
-                http.send(
-                    timed,
-                    unused -> {
-                      begun.set(true);
-                      return new LimitedBody(maxBytes);
-                    }));
+        inBackground(() ->
+            http.send(
+                timed,
+                unused -> {
+                  begun.set(true);
+                  return new LimitedBody(maxBytes);
+                }));
     try {
       try {
         return answer.get(limit.toNanos(), TimeUnit.NANOSECONDS);

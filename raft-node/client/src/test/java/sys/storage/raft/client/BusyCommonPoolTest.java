@@ -35,11 +35,10 @@ class BusyCommonPoolTest {
     var blocked = new CountDownLatch(THREADS);
     for (int i = 0; i < THREADS; i++) {
       ForkJoinPool.commonPool()
-          .execute(
-              () -> {
-                blocked.countDown();
-                finished.acquireUninterruptibly();
-              });
+          .execute(() -> {
+            blocked.countDown();
+            finished.acquireUninterruptibly();
+          });
     }
     blocked.await();
   }

@@ -168,10 +168,9 @@ final class MembershipAdmission {
   private boolean isMajorityAlive(SortedSet<MemberId> voters) {
     long alive =
         voters.stream()
-            .filter(
-                voter ->
-                    voter.equals(node.self)
-                        || replication.peer(voter).filter(replication::isActive).isPresent())
+            .filter(voter ->
+                voter.equals(node.self)
+                    || replication.peer(voter).filter(replication::isActive).isPresent())
             .count();
     return 2 * alive > voters.size();
   }

@@ -45,12 +45,11 @@ final class MembershipChanges {
     waiting.clear();
     node.log
         .configurationBefore(index)
-        .ifPresent(
-            before -> {
-              var dropped = new TreeSet<MemberId>(before.members());
-              dropped.removeAll(node.configuration().members());
-              removals.announce(dropped);
-            });
+        .ifPresent(before -> {
+          var dropped = new TreeSet<MemberId>(before.members());
+          dropped.removeAll(node.configuration().members());
+          removals.announce(dropped);
+        });
   }
 
   void refuseAll() {

@@ -82,14 +82,13 @@ final class Replication {
 
   void onAppendResponse(Message.AppendResponse response) {
     heard(response)
-        .ifPresent(
-            peer -> {
-              if (response.accepted()) {
-                accepted(peer, response.matchIndex());
-              } else {
-                rejected(peer, response);
-              }
-            });
+        .ifPresent(peer -> {
+          if (response.accepted()) {
+            accepted(peer, response.matchIndex());
+          } else {
+            rejected(peer, response);
+          }
+        });
   }
 
   private void accepted(Peer peer, long match) {
@@ -128,34 +127,32 @@ final class Replication {
 
   void onHeartbeatResponse(Message.HeartbeatResponse response) {
     heard(response)
-        .ifPresent(
-            peer -> {
-              peer.progress.confirmed(
-                  response.readRound(), response.commit(), response.promisedNanos());
-              peer.progress.resumeProbe();
-              if (!peer.hasDataOnTheLink()) {
-                peer.catchUp.heartbeatAnswered(node.now());
-              }
-              // Without this an idle cluster would never notice a lost append (braft #292).
-              boolean stuck =
-                  peer.progress.isStuck(
-                      node.log.lastIndex(), node.now(), node.options.heartbeatIntervalNanos());
-              if (stuck) {
-                sendEmptyAppend(peer);
-              }
-            });
+        .ifPresent(peer -> {
+          peer.progress.confirmed(
+              response.readRound(), response.commit(), response.promisedNanos());
+          peer.progress.resumeProbe();
+          if (!peer.hasDataOnTheLink()) {
+            peer.catchUp.heartbeatAnswered(node.now());
+          }
+          // Without this an idle cluster would never notice a lost append (braft #292).
+          boolean stuck =
+              peer.progress.isStuck(
+                  node.log.lastIndex(), node.now(), node.options.heartbeatIntervalNanos());
+          if (stuck) {
+            sendEmptyAppend(peer);
+          }
+        });
   }
 
   void onSnapshotChunkResponse(Message.SnapshotChunkResponse response) {
     heard(response)
-        .ifPresent(
-            peer -> {
-              if (response.installed()) {
-                accepted(peer, response.snapshotIndex());
-              } else {
-                snapshots.answered(peer, response);
-              }
-            });
+        .ifPresent(peer -> {
+          if (response.installed()) {
+            accepted(peer, response.snapshotIndex());
+          } else {
+            snapshots.answered(peer, response);
+          }
+        });
   }
 
   void onUnreachable(MemberId member) {
@@ -294,9 +291,8 @@ final class Replication {
 
   /** The last index that is durable at a quorum. This node counts only what is on its own disk. */
   long committedIndex() {
-    return quorum.committedIndex(
-        member ->
-            member.equals(node.self) ? node.durability.durableIndex() : progressOf(member).match());
+    return quorum.committedIndex(member ->
+        member.equals(node.self) ? node.durability.durableIndex() : progressOf(member).match());
   }
 
   /** The last index that is durable at a quorum without this node. */
@@ -334,11 +330,10 @@ final class Replication {
 
   /** When a quorum was last heard from. The start of the term counts as contact. */
   long quorumContactNanos() {
-    return quorum.committedIndex(
-        member ->
-            member.equals(node.self)
-                ? node.now()
-                : Math.max(startedNanos, progressOf(member).contactNanos()));
+    return quorum.committedIndex(member ->
+        member.equals(node.self)
+            ? node.now()
+            : Math.max(startedNanos, progressOf(member).contactNanos()));
   }
 
   private Progress progressOf(MemberId member) {
@@ -448,12 +443,11 @@ final class Replication {
         isCaughtUp(peer),
         progress.contactNanos() == 0 ? -1 : node.now() - progress.contactNanos(),
         keepsLogFor(peer) ? OptionalLong.of(peer.needsLogAfter()) : OptionalLong.empty(),
-        peer.transfer.map(
-            transfer ->
-                new CoreStatus.Transfer(
-                    transfer.acknowledged(),
-                    transfer.snapshot().sizeBytes(),
-                    peer.catchUp.isMoving() ? transfer.measuredBytesPerSecond(node.now()) : 0,
-                    peer.catchUp.attempts())));
+        peer.transfer.map(transfer ->
+            new CoreStatus.Transfer(
+                transfer.acknowledged(),
+                transfer.snapshot().sizeBytes(),
+                peer.catchUp.isMoving() ? transfer.measuredBytesPerSecond(node.now()) : 0,
+                peer.catchUp.attempts())));
   }
 }

@@ -44,10 +44,9 @@ public enum SafetyMode {
     return Arrays.stream(values())
         .filter(mode -> mode.text.equals(text))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "'%s' is not one of %s"
-                        .formatted(text, Arrays.stream(values()).map(SafetyMode::text).toList())));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "'%s' is not one of %s"
+                    .formatted(text, Arrays.stream(values()).map(SafetyMode::text).toList())));
   }
 }

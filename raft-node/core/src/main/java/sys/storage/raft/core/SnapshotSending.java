@@ -40,13 +40,12 @@ final class SnapshotSending {
   void answered(Peer peer, Message.SnapshotChunkResponse response) {
     peer.transfer
         .filter(transfer -> transfer.snapshot().index() == response.snapshotIndex())
-        .ifPresent(
-            transfer -> {
-              if (response.nextOffset() > transfer.acknowledged()) {
-                peer.catchUp.moved(node.now());
-              }
-              transfer.answered(response.nextOffset(), node.now());
-            });
+        .ifPresent(transfer -> {
+          if (response.nextOffset() > transfer.acknowledged()) {
+            peer.catchUp.moved(node.now());
+          }
+          transfer.answered(response.nextOffset(), node.now());
+        });
   }
 
   /** Sends the chunks that the window and the rate allow now. */

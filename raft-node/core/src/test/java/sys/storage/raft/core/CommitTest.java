@@ -220,11 +220,10 @@ class CommitTest {
 
   private static List<Long> applied(Effects effects) {
     return effects.apply().stream()
-        .flatMap(
-            work ->
-                work instanceof Effects.ToApply.Entries(var entries)
-                    ? entries.stream().map(Entry::index)
-                    : Stream.of())
+        .flatMap(work ->
+            work instanceof Effects.ToApply.Entries(var entries)
+                ? entries.stream().map(Entry::index)
+                : Stream.of())
         .toList();
   }
 }

@@ -228,11 +228,10 @@ class ElectionTest {
     Effects effects = core.receive(core.append(B, 1, 1, 1, 1));
     assertThat(effects.messages())
         .singleElement()
-        .satisfies(
-            answer -> {
-              assertThat(answer.envelope().term()).isEqualTo(9);
-              assertThat(answer.envelope().to()).isEqualTo(B);
-            });
+        .satisfies(answer -> {
+          assertThat(answer.envelope().term()).isEqualTo(9);
+          assertThat(answer.envelope().to()).isEqualTo(B);
+        });
     core.lead(B); // in term 10
     core.receive(new Message.HeartbeatResponse(core.from(C, 11), 0, 0, 0));
     assertThat(core.status().role()).isEqualTo(Role.FOLLOWER);

@@ -197,21 +197,20 @@ public final class Main implements Callable<Integer> {
 
   private static CommandLine configured(CommandLine commandLine) {
     new EnvironmentVariables(System.getenv()).ignoreServices(commandLine);
-    commandLine.setParameterExceptionHandler(
-        (wrong, _) -> {
-          CommandSpec failed = wrong.getCommandLine().getCommandSpec();
-          String variables =
-              failed.userObject() instanceof InspectionCommand
-                  ? ""
-                  : "; the value of a flag such as --a-b can also come from the variable RAFT_A_B";
-          commandLine
-              .getErr()
-              .println(
-                  Printable.of(String.valueOf(wrong.getMessage()))
-                      + variables
-                      + "; see %s --help".formatted(failed.qualifiedName()));
-          return commandLine.getCommandSpec().exitCodeOnInvalidInput();
-        });
+    commandLine.setParameterExceptionHandler((wrong, _) -> {
+      CommandSpec failed = wrong.getCommandLine().getCommandSpec();
+      String variables =
+          failed.userObject() instanceof InspectionCommand
+              ? ""
+              : "; the value of a flag such as --a-b can also come from the variable RAFT_A_B";
+      commandLine
+          .getErr()
+          .println(
+              Printable.of(String.valueOf(wrong.getMessage()))
+                  + variables
+                  + "; see %s --help".formatted(failed.qualifiedName()));
+      return commandLine.getCommandSpec().exitCodeOnInvalidInput();
+    });
     return commandLine;
   }
 
@@ -239,18 +238,17 @@ public final class Main implements Callable<Integer> {
     var started = new AtomicReference<@Nullable NodeProcess>();
     var departing = new AtomicBoolean();
     // Register before any port opens: SIGTERM may arrive as soon as the member responds.
-    SigtermHandler.handle(
-        () -> {
-          NodeProcess process = started.get();
-          if (process == null) {
-            log.info("stopped before start-up had completed");
-            LogSetup.flush();
-          } else if (departing.compareAndSet(false, true)) { // A second SIGTERM skips the drain.
-            log.info("shutting down: serving requests until the clients have left");
-            process.depart();
-          }
-          System.exit(0);
-        });
+    SigtermHandler.handle(() -> {
+      NodeProcess process = started.get();
+      if (process == null) {
+        log.info("stopped before start-up had completed");
+        LogSetup.flush();
+      } else if (departing.compareAndSet(false, true)) { // A second SIGTERM skips the drain.
+        log.info("shutting down: serving requests until the clients have left");
+        process.depart();
+      }
+      System.exit(0);
+    });
     try {
       requireLocalAddress(settings.bindAddress);
       Rehearsal rehearsal = Rehearsal.start();

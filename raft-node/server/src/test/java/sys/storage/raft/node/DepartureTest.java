@@ -96,9 +96,8 @@ class DepartureTest {
       cluster.reconfigure(left, List.of(Member.of(removed.id())));
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  TestCluster.ok(removed.admin().status(false)).state().equals(NodeStatus.REMOVED));
+          .until(() ->
+              TestCluster.ok(removed.admin().status(false)).state().equals(NodeStatus.REMOVED));
 
       assertThat(Http.get(removed.api().resolve("/health/ready")).statusCode()).isEqualTo(503);
       assertThat(Http.put(removed.api().resolve("/kv/k"), "v").statusCode()).isEqualTo(200);

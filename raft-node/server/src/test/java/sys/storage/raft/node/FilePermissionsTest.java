@@ -33,10 +33,9 @@ class FilePermissionsTest {
     try (Stream<Path> files = Files.walk(root)) {
       assertThat(files.skip(1))
           .hasSizeGreaterThan(6)
-          .allSatisfy(
-              file ->
-                  assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
-                      .matches(shared && umaskAllows ? "rw.r..---" : "rw.------"));
+          .allSatisfy(file ->
+              assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                  .matches(shared && umaskAllows ? "rw.r..---" : "rw.------"));
     }
   }
 }

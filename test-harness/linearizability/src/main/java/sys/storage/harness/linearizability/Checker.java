@@ -114,16 +114,15 @@ public final class Checker<S, I, O> {
     long start = System.nanoTime();
     List<Callable<PartResult<I, O>>> tasks = new ArrayList<>();
     for (var part : parts.entrySet()) {
-      tasks.add(
-          () -> {
-            var result =
-                new PartCheck<>(model, options, limits(start, Math.max(1, workers)), cancelled::get)
-                    .check(part.getKey(), part.getValue());
-            if (result instanceof PartResult.Illegal<I, O>) {
-              cancelled.set(true);
-            }
-            return result;
-          });
+      tasks.add(() -> {
+        var result =
+            new PartCheck<>(model, options, limits(start, Math.max(1, workers)), cancelled::get)
+                .check(part.getKey(), part.getValue());
+        if (result instanceof PartResult.Illegal<I, O>) {
+          cancelled.set(true);
+        }
+        return result;
+      });
     }
     return workers <= 1 ? inThisThread(tasks) : inPool(tasks, workers, cancelled);
   }
@@ -201,15 +200,14 @@ public final class Checker<S, I, O> {
       return violation(illegal.get(), findings);
     }
     return undecided
-        .<Verdict<I, O>>map(
-            open ->
-                new Verdict.Unknown<>(
-                    open.partition(),
-                    Thread.currentThread().isInterrupted()
-                        ? SearchResult.Reason.INTERRUPTED
-                        : open.reason(),
-                    open.progress(),
-                    List.copyOf(findings)))
+        .<Verdict<I, O>>map(open ->
+            new Verdict.Unknown<>(
+                open.partition(),
+                Thread.currentThread().isInterrupted()
+                    ? SearchResult.Reason.INTERRUPTED
+                    : open.reason(),
+                open.progress(),
+                List.copyOf(findings)))
         .orElseGet(() -> new Verdict.Linearizable<>(List.copyOf(orders), List.copyOf(findings)));
   }
 

@@ -55,11 +55,10 @@ public final class Main implements Callable<Integer> {
     }
     CommandLine line = new CommandLine(new Main());
     // A port in use, a directory that cannot be written: one sentence, no stack trace.
-    line.setExecutionExceptionHandler(
-        (failure, command, _) -> {
-          command.getErr().println("local-kubernetes: " + failure.getMessage());
-          return 1;
-        });
+    line.setExecutionExceptionHandler((failure, command, _) -> {
+      command.getErr().println("local-kubernetes: " + failure.getMessage());
+      return 1;
+    });
     System.exit(line.execute(arguments));
   }
 

@@ -121,10 +121,9 @@ class LocalKubernetesTest {
           .create();
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  client.v1().events().inNamespace("default").list().getItems().stream()
-                      .anyMatch(event -> event.getReason().equals("BackOff")));
+          .until(() ->
+              client.v1().events().inNamespace("default").list().getItems().stream()
+                  .anyMatch(event -> event.getReason().equals("BackOff")));
       assertThat(trace).doesNotExist();
 
       Files.createDirectory(records);

@@ -48,9 +48,8 @@ public final class MemoryDisk implements Disk {
   private record NameChange(Path directory, Map<Path, Optional<MemoryContent>> changes) {
 
     void applyTo(Map<Path, MemoryContent> names) {
-      changes.forEach(
-          (path, content) ->
-              content.ifPresentOrElse(now -> names.put(path, now), () -> names.remove(path)));
+      changes.forEach((path, content) ->
+          content.ifPresentOrElse(now -> names.put(path, now), () -> names.remove(path)));
     }
   }
 
@@ -167,10 +166,8 @@ public final class MemoryDisk implements Disk {
   /** Whose fate a loss of power decides. */
   public synchronized List<Unsynced> unsyncedSectors() {
     var sectors = new ArrayList<Unsynced>();
-    names.forEach(
-        (path, content) ->
-            content.undecided().stream()
-                .forEach(sector -> sectors.add(new Unsynced(path, sector))));
+    names.forEach((path, content) ->
+        content.undecided().stream().forEach(sector -> sectors.add(new Unsynced(path, sector))));
     return sectors;
   }
 

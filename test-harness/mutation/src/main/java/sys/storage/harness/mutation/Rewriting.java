@@ -83,13 +83,12 @@ final class Rewriting {
         method,
         (methodBuilder, part) -> {
           if (part instanceof CodeModel) {
-            methodBuilder.withCode(
-                code -> {
-                  if (kind != TypeKind.VOID) {
-                    EditedCode.push(code, value);
-                  }
-                  code.return_(kind);
-                });
+            methodBuilder.withCode(code -> {
+              if (kind != TypeKind.VOID) {
+                EditedCode.push(code, value);
+              }
+              code.return_(kind);
+            });
           } else {
             methodBuilder.with(part);
           }

@@ -76,12 +76,11 @@ public final class ProcessorUse implements AutoCloseable {
     var nanos = new HashMap<Long, Long>();
     ProcessHandle self = ProcessHandle.current();
     Stream.concat(Stream.of(self), self.descendants())
-        .forEach(
-            process ->
-                process
-                    .info()
-                    .totalCpuDuration()
-                    .ifPresent(used -> nanos.put(process.pid(), used.toNanos())));
+        .forEach(process ->
+            process
+                .info()
+                .totalCpuDuration()
+                .ifPresent(used -> nanos.put(process.pid(), used.toNanos())));
     return nanos;
   }
 

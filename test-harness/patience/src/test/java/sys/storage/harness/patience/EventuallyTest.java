@@ -29,11 +29,8 @@ class EventuallyTest {
 
   @Test
   void theLastFailedAssertionIsTheCause() {
-    assertThatThrownBy(
-            () ->
-                await()
-                    .atMost(BRIEF)
-                    .untilAsserted(() -> assertThat(looks.incrementAndGet()).isZero()))
+    assertThatThrownBy(() ->
+            await().atMost(BRIEF).untilAsserted(() -> assertThat(looks.incrementAndGet()).isZero()))
         .hasMessageContaining("expected: 0")
         .hasCauseInstanceOf(AssertionError.class);
   }
@@ -42,22 +39,19 @@ class EventuallyTest {
   void onlyTheNamedExceptionsMeanNotYet() {
     await()
         .ignoreExceptionsInstanceOf(IOException.class)
-        .until(
-            () -> {
-              if (looks.incrementAndGet() < 3) {
-                throw new IOException("not yet");
-              }
-              return true;
-            });
+        .until(() -> {
+          if (looks.incrementAndGet() < 3) {
+            throw new IOException("not yet");
+          }
+          return true;
+        });
     assertThat(looks).hasValue(3);
-    assertThatThrownBy(
-            () ->
-                await()
-                    .ignoreExceptionsInstanceOf(IOException.class)
-                    .until(
-                        () -> {
-                          throw new IllegalStateException("never");
-                        }))
+    assertThatThrownBy(() ->
+            await()
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> {
+                  throw new IllegalStateException("never");
+                }))
         .hasMessageContaining("never");
   }
 

@@ -74,9 +74,8 @@ public final class Member {
 
   private static long flushes() {
     return MetricRegistries.global().getMetricRegistries().stream()
-        .filter(
-            registry ->
-                registry.getMetricRegistryInfo().getMetricsComponentName().contains("log_worker"))
+        .filter(registry ->
+            registry.getMetricRegistryInfo().getMetricsComponentName().contains("log_worker"))
         .mapToLong(
             registry -> registry.counter(SegmentedRaftLogMetrics.RAFT_LOG_FLUSH_COUNT).getCount())
         .sum();

@@ -34,13 +34,12 @@ public record FailureReport(long seed, Shrunk shrunk) {
     Failure failure =
         replay
             .play(scenario)
-            .orElseThrow(
-                () ->
-                    new IllegalStateException(
-                        ("seed %d fails, but replaying its scenario does not: the run is not"
-                                + " repeatable")
-                            .formatted(failing.seed()),
-                        failing));
+            .orElseThrow(() ->
+                new IllegalStateException(
+                    ("seed %d fails, but replaying its scenario does not: the run is not"
+                            + " repeatable")
+                        .formatted(failing.seed()),
+                    failing));
     return new FailureReport(
         failing.seed(), new Shrinker(replay, budget, progress).shrink(scenario, failure));
   }

@@ -122,12 +122,11 @@ public final class SeedRun {
     try {
       options
           .firstElectionTimeout(Choices.of(seed))
-          .ifPresent(
-              timeout -> {
-                for (int ordinal = 0; ordinal < options.replicas(); ordinal++) {
-                  perform(new SetElectionTimeout("demo-" + ordinal, timeout));
-                }
-              });
+          .ifPresent(timeout -> {
+            for (int ordinal = 0; ordinal < options.replicas(); ordinal++) {
+              perform(new SetElectionTimeout("demo-" + ordinal, timeout));
+            }
+          });
       perform(
           new Until(
               new Fact.Not(new Fact.ProcessIs("demo-0", Fact.ProcessState.DOWN)), START_BOUND));

@@ -66,12 +66,11 @@ final class SeedsTest {
     return LongStream.concat(
             LongStream.rangeClosed(1, FIXED_SEEDS),
             LongStream.generate(() -> seeds.nextLong(1_000_000, 1L << 40)).limit(DRAWN_SEEDS))
-        .mapToObj(
-            seed ->
-                DynamicTest.dynamicTest(
-                    "seed " + seed,
-                    () ->
-                        assertThat(new SeedRun(seed).run().counts().get("acknowledgedWrites"))
-                            .isPositive()));
+        .mapToObj(seed ->
+            DynamicTest.dynamicTest(
+                "seed " + seed,
+                () ->
+                    assertThat(new SeedRun(seed).run().counts().get("acknowledgedWrites"))
+                        .isPositive()));
   }
 }

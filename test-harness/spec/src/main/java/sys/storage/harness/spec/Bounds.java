@@ -48,16 +48,16 @@ record Bounds(
 
   String constants() {
     return """
-        Member = %s
-        FirstVoters = %s
-        FirstLearners = %s
-        FirstGoal = %s
-        SecondGoal = %s
-        Campaigns = %d
-        Writes = %d
-        Faults = %d
-        Lag = 1
-        """
+    Member = %s
+    FirstVoters = %s
+    FirstLearners = %s
+    FirstGoal = %s
+    SecondGoal = %s
+    Campaigns = %d
+    Writes = %d
+    Faults = %d
+    Lag = 1
+    """
         .formatted(
             range(1, members()),
             range(1, voters),

@@ -50,10 +50,9 @@ final class ModelsCommand implements Callable<Integer> {
     String verdict =
         output
             .violated()
-            .map(
-                invariant ->
-                    "%s is violated after %d steps"
-                        .formatted(invariant, output.counterexample().size()))
+            .map(invariant ->
+                "%s is violated after %d steps"
+                    .formatted(invariant, output.counterexample().size()))
             .orElse(
                 model.randomRuns() == 0
                     ? "no violation in any behaviour"

@@ -20,10 +20,8 @@ record Step(int line, String member, Action action, long term, LogEnd log, List<
     List<String> words = List.of(text.strip().split(" "));
     Action action =
         Action.of(words.size() < FIXED_FIELDS ? "" : words.get(1))
-            .filter(
-                known ->
-                    words.size() == FIXED_FIELDS + known.arguments
-                        && words.getFirst().contains("/"))
+            .filter(known ->
+                words.size() == FIXED_FIELDS + known.arguments && words.getFirst().contains("/"))
             .orElseThrow(() -> malformed(line));
     var log =
         new LogEnd(

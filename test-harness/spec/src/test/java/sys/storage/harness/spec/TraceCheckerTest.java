@@ -37,11 +37,11 @@ class TraceCheckerTest {
       delimiter = '|',
       textBlock =
           """
-      Durable 2 1 1 1 1     | Durable 2 1 1 1 0   | line 5, BecomeLeader
-      Durable 2 2 2 1 2     | Durable 2 2 2 1 1   | line 8, Commit
-      Restart 2 2 2 1 0 a/1 | Restart 2 2 2 1 0 - | line 9, Restart
-      Restart 2 2 2 1       | Restart 2 1 1 1     | line 9, Restart
-      """)
+          Durable 2 1 1 1 1     | Durable 2 1 1 1 0   | line 5, BecomeLeader
+          Durable 2 2 2 1 2     | Durable 2 2 2 1 1   | line 8, Commit
+          Restart 2 2 2 1 0 a/1 | Restart 2 2 2 1 0 - | line 9, Restart
+          Restart 2 2 2 1       | Restart 2 1 1 1     | line 9, Restart
+          """)
   void aRefusalNamesTheFirstStepThatDoesNotFit(String right, String wrong, String step)
       throws Exception {
     List<Trace> traces =

@@ -204,10 +204,8 @@ public final class LogArchiver {
       throws IOException, InterruptedException {
     Instant asked = clock.instant();
     Optional<ArchiverProgress> progress =
-        storedUntil.map(
-            until ->
-                new ArchiverProgress(
-                    options.archiver(), until, Duration.between(until, asked).abs()));
+        storedUntil.map(until ->
+            new ArchiverProgress(options.archiver(), until, Duration.between(until, asked).abs()));
     LogAnswer answer = calls.log(source.member(), into.last(), progress);
     if (!(answer instanceof LogPage page)) {
       log.warn(

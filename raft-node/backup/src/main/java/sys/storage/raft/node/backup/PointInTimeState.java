@@ -105,11 +105,10 @@ public final class PointInTimeState implements AutoCloseable {
 
   private static Manifest named(BackupStore store, String name) throws IOException {
     return Manifest.read(store, Manifest.file(name))
-        .orElseThrow(
-            () ->
-                new UnusableBackupException(
-                    "%s has no backup %s%s"
-                        .formatted(store.describe(), name, store.adviceIfMissing())));
+        .orElseThrow(() ->
+            new UnusableBackupException(
+                "%s has no backup %s%s"
+                    .formatted(store.describe(), name, store.adviceIfMissing())));
   }
 
   /** Loads the newest of the backups that can be used. */
@@ -208,11 +207,10 @@ public final class PointInTimeState implements AutoCloseable {
             || (moment.revision().isPresent() && chain.hasFilesBeyond())
             || folder.ownedBy(backup.owner()).stream().anyMatch(this::hasLaterState)
             || checkpoints.stream()
-                .anyMatch(
-                    it ->
-                        !it.lastEntry().equals(end)
-                            && it.time().isAfter(backup.taken())
-                            && it.lastEntry().index() > end.index());
+                .anyMatch(it ->
+                    !it.lastEntry().equals(end)
+                        && it.time().isAfter(backup.taken())
+                        && it.lastEntry().index() > end.index());
     if (clusterWentOn) {
       throw new UnusableBackupException(
           ("cannot recover %s: the archived log in %s has a gap between revision %d, as of %s, and"
@@ -227,10 +225,9 @@ public final class PointInTimeState implements AutoCloseable {
     endsEarly = true;
     warnings.add(
         completeUntil
-            .map(
-                until ->
-                    "the archive ends at %s, before the requested time %s: any later writes are missing"
-                        .formatted(until, moment))
+            .map(until ->
+                "the archive ends at %s, before the requested time %s: any later writes are missing"
+                    .formatted(until, moment))
             .orElseGet(() -> RestoreReport.of(backup).warning().orElseThrow()));
   }
 

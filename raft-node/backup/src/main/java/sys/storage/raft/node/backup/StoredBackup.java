@@ -74,12 +74,10 @@ record StoredBackup(BackupStore store, String file, long sizeBytes, Optional<Man
     // The end of an encrypted file can be reached only from its start.
     var trailer = new AtomicReference<>(new byte[0]);
     var plainBytes = new AtomicLong();
-    read(
-        (at, part) -> {
-          trailer.set(
-              Arrays.copyOfRange(part, Math.max(0, part.length - TRAILER_BYTES), part.length));
-          plainBytes.set(at + part.length);
-        });
+    read((at, part) -> {
+      trailer.set(Arrays.copyOfRange(part, Math.max(0, part.length - TRAILER_BYTES), part.length));
+      plainBytes.set(at + part.length);
+    });
     byte[] last = Objects.requireNonNull(trailer.get());
     long start = plainBytes.get() - last.length;
     return EtcdctlSnapshotFormat.isUnconfirmed(

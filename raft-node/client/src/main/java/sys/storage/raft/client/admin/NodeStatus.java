@@ -427,11 +427,10 @@ public record NodeStatus(
 
   /** Returns this status with the member's problems with its ports and files. */
   public NodeStatus withProblems(Optional<String> portProblem, Optional<String> fileProblem) {
-    return changed(
-        it -> {
-          it.portProblem = portProblem;
-          it.fileProblem = fileProblem;
-        });
+    return changed(it -> {
+      it.portProblem = portProblem;
+      it.fileProblem = fileProblem;
+    });
   }
 
   /** Returns this status with the progress that a log archiver has reported. */
@@ -441,10 +440,9 @@ public record NodeStatus(
 
   /** Returns this status with the cluster's role as a primary or a standby. */
   public NodeStatus with(StandbyStatus status) {
-    return changed(
-        it ->
-            it.standby =
-                status.equals(StandbyStatus.ORDINARY) ? Optional.empty() : Optional.of(status));
+    return changed(it ->
+        it.standby =
+            status.equals(StandbyStatus.ORDINARY) ? Optional.empty() : Optional.of(status));
   }
 
   /** Returns this status with the snapshots that the member is sending. */

@@ -188,10 +188,9 @@ public final class MemberCredentials {
 
   private static boolean isTrusted(X509Certificate candidate, List<X509Certificate> trusted) {
     return trusted.stream()
-        .anyMatch(
-            it ->
-                it.getPublicKey().equals(candidate.getPublicKey())
-                    || Certificates.hasSigned(it, candidate));
+        .anyMatch(it ->
+            it.getPublicKey().equals(candidate.getPublicKey())
+                || Certificates.hasSigned(it, candidate));
   }
 
   private static UnusableFileException refused(Reason reason, String problem) {

@@ -45,18 +45,17 @@ class AsyncKvClientTest {
   @BeforeEach
   void openTheStream() {
     node.thenStream(
-        stream(
-            stream -> {
-              stream.send(stream.receive().stream().map(UnreliableStream::echo).toList());
-              while (true) {
-                List<StreamRequest> requests = stream.receive();
-                synchronized (received) {
-                  received.addAll(requests);
-                }
-                awaitRelease();
-                stream.send(requests.stream().map(UnreliableStream::echo).toList());
-              }
-            }));
+        stream(stream -> {
+          stream.send(stream.receive().stream().map(UnreliableStream::echo).toList());
+          while (true) {
+            List<StreamRequest> requests = stream.receive();
+            synchronized (received) {
+              received.addAll(requests);
+            }
+            awaitRelease();
+            stream.send(requests.stream().map(UnreliableStream::echo).toList());
+          }
+        }));
     client.put("first", VALUE);
   }
 
@@ -107,10 +106,9 @@ class AsyncKvClientTest {
       var second = async.put("b", VALUE);
       Thread third =
           Thread.ofVirtual()
-              .start(
-                  () -> {
-                    var _ = async.put("c", VALUE);
-                  });
+              .start(() -> {
+                var _ = async.put("c", VALUE);
+              });
       await("the third waits").until(() -> third.getState() == Thread.State.WAITING);
       assertThat(async.underWay()).isEqualTo(2);
       held.countDown();

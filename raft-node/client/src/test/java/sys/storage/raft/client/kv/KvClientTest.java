@@ -303,11 +303,10 @@ class KvClientTest {
                 List.of(node.uri()), Duration.ofSeconds(30), Duration.ofSeconds(30)))) {
       Thread writer =
           Thread.ofVirtual()
-              .start(
-                  () -> {
-                    outcome.set(client.put("k", new byte[0]));
-                    interrupted.set(Thread.currentThread().isInterrupted());
-                  });
+              .start(() -> {
+                outcome.set(client.put("k", new byte[0]));
+                interrupted.set(Thread.currentThread().isInterrupted());
+              });
       await().until(() -> node.requests().size() == 1);
       writer.interrupt();
       writer.join();

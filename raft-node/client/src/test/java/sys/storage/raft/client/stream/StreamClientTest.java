@@ -54,13 +54,12 @@ class StreamClientTest {
       for (int thread = 0; thread < 50; thread++) {
         String name = "thread " + thread;
         answers.add(
-            new FutureTask<>(
-                () -> {
-                  for (int i = 0; i < 100; i++) {
-                    assertThat(ask(client, name + " key " + i)).isEqualTo(name + " key " + i);
-                  }
-                  return true;
-                }));
+            new FutureTask<>(() -> {
+              for (int i = 0; i < 100; i++) {
+                assertThat(ask(client, name + " key " + i)).isEqualTo(name + " key " + i);
+              }
+              return true;
+            }));
       }
       answers.forEach(Thread.ofVirtual()::start);
       for (FutureTask<Boolean> answer : answers) {
@@ -207,17 +206,14 @@ class StreamClientTest {
       for (int i = 0; i < askers; i++) {
         byte[] key = {(byte) i};
         tasks.add(
-            new FutureTask<>(
-                () ->
-                    client.ask(id -> new StreamRequest.Put(id, CLIENT, 0, key, value), PATIENCE)));
+            new FutureTask<>(() ->
+                client.ask(id -> new StreamRequest.Put(id, CLIENT, 0, key, value), PATIENCE)));
       }
       List<Thread> threads = tasks.stream().map(Thread.ofPlatform()::start).toList();
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  threads.stream()
-                      .allMatch(thread -> thread.getState() == Thread.State.TIMED_WAITING));
+          .until(() ->
+              threads.stream().allMatch(thread -> thread.getState() == Thread.State.TIMED_WAITING));
       reads.countDown();
 
       for (int i = 0; i < askers; i++) {
@@ -245,11 +241,10 @@ class StreamClientTest {
     try (StreamClient client = node.connect(together)) {
       List<CompletableFuture<StreamReply>> answers =
           IntStream.range(0, askers)
-              .mapToObj(
-                  number ->
-                      client
-                          .send(id -> read(id, number))
-                          .thenCompose(_ -> client.send(id -> read(id, number))))
+              .mapToObj(number ->
+                  client
+                      .send(id -> read(id, number))
+                      .thenCompose(_ -> client.send(id -> read(id, number))))
               .toList();
       chained.complete(true);
       for (int i = 0; i < askers; i++) {
@@ -277,12 +272,11 @@ class StreamClientTest {
   void closingEndsAllWaits() throws Exception {
     var asked = new CountDownLatch(1);
     StreamClient client =
-        node.connect(
-            stream -> {
-              stream.receive();
-              asked.countDown();
-              stream.waitForTheEnd();
-            });
+        node.connect(stream -> {
+          stream.receive();
+          asked.countDown();
+          stream.waitForTheEnd();
+        });
     Future<String> answer = asking(client, "k");
     asked.await();
 

@@ -43,9 +43,8 @@ class ConfigurationEntryTest {
   @Test
   void tooManyBytesAndAnotherVersionAreRefused() {
     byte[] bytes = entry.encode();
-    assertThatThrownBy(
-            () ->
-                ConfigurationEntry.decode(ByteBuffer.wrap(Arrays.copyOf(bytes, bytes.length + 1))))
+    assertThatThrownBy(() ->
+            ConfigurationEntry.decode(ByteBuffer.wrap(Arrays.copyOf(bytes, bytes.length + 1))))
         .hasMessage("configuration entry has 1 bytes too many");
     bytes[0] = 9;
     assertThatThrownBy(() -> ConfigurationEntry.decode(ByteBuffer.wrap(bytes)))

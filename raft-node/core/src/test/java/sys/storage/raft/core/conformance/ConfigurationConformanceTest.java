@@ -126,14 +126,11 @@ class ConfigurationConformanceTest {
         line.append(" learners_next=").append(ids(configuration.learnersNext()));
       }
       lines.add(line.append(autoLeave ? " autoleave" : "").toString());
-      created.forEach(
-          (id, next) ->
-              lines.add(
-                  "%d: StateProbe match=0 next=%d%s"
-                      .formatted(
-                          id,
-                          next,
-                          configuration.learners().contains(member(id)) ? " learner" : "")));
+      created.forEach((id, next) ->
+          lines.add(
+              "%d: StateProbe match=0 next=%d%s"
+                  .formatted(
+                      id, next, configuration.learners().contains(member(id)) ? " learner" : "")));
       return lines;
     }
 

@@ -57,9 +57,8 @@ record DataFile(Path path, List<DataFile.Case> cases) {
           .filter(Files::isRegularFile)
           .sorted()
           .map(file -> new DataFile(file, parse(lines(file))))
-          .<DynamicNode>map(
-              file ->
-                  dynamicContainer(file.path().getFileName().toString(), testsOfFile.apply(file)))
+          .<DynamicNode>map(file ->
+              dynamicContainer(file.path().getFileName().toString(), testsOfFile.apply(file)))
           .toList()
           .stream();
     } catch (IOException e) {

@@ -112,27 +112,25 @@ final class FactReader {
   }
 
   private void line(String line) {
-    LINES.forEach(
-        (pattern, fact) -> {
-          Matcher matcher = pattern.matcher(line);
-          if (matcher.matches()) {
-            add(fact.apply(matcher));
-          }
-        });
+    LINES.forEach((pattern, fact) -> {
+      Matcher matcher = pattern.matcher(line);
+      if (matcher.matches()) {
+        add(fact.apply(matcher));
+      }
+    });
     Matcher speaks = SPEAKER.matcher(line);
     if (speaks.matches()) {
       speaker = Optional.of(node(speaks, 1));
     }
     Matcher state = HARD_STATE.matcher(line);
     if (state.matches()) {
-      speaker.ifPresent(
-          node ->
-              add(
-                  new Fact.Remembered(
-                      node,
-                      number(state, 1),
-                      Optional.ofNullable(state.group(2)).map(Integer::valueOf),
-                      number(state, 3))));
+      speaker.ifPresent(node ->
+          add(
+              new Fact.Remembered(
+                  node,
+                  number(state, 1),
+                  Optional.ofNullable(state.group(2)).map(Integer::valueOf),
+                  number(state, 3))));
     }
   }
 

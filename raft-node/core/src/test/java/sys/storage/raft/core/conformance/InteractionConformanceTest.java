@@ -92,12 +92,11 @@ final class InteractionConformanceTest {
 
   private static Mapping mapping(String script) {
     return Optional.ofNullable(SCRIPTS.get(script))
-        .orElseGet(
-            () -> {
-              assertThat(DataFile.isOther())
-                  .as("script %s is in the table of this test, with what is replayed", script)
-                  .isTrue();
-              return new Mapping.None("not in the table of this test");
-            });
+        .orElseGet(() -> {
+          assertThat(DataFile.isOther())
+              .as("script %s is in the table of this test, with what is replayed", script)
+              .isTrue();
+          return new Mapping.None("not in the table of this test");
+        });
   }
 }

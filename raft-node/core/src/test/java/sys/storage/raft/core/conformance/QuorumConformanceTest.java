@@ -30,10 +30,8 @@ class QuorumConformanceTest {
         "etcd-raft/quorum",
         file ->
             file.cases().stream()
-                .map(
-                    each ->
-                        dynamicTest(
-                            "line " + each.line() + ": " + each.command(), () -> check(each))));
+                .map(each ->
+                    dynamicTest("line " + each.line() + ": " + each.command(), () -> check(each))));
   }
 
   private static void check(Case each) {
@@ -74,16 +72,15 @@ class QuorumConformanceTest {
     }
     if (!joint && !incoming.voters().isEmpty()) {
       long decided = incoming.committedIndex(member -> indexes.getOrDefault(member, 0L));
-      indexes.forEach(
-          (member, index) -> {
-            if (index < decided) { // it does not decide: less of it changes nothing
-              var lowered = new HashMap<>(indexes);
-              lowered.put(member, index - 1);
-              assertThat(committed(incoming, lowered)).isEqualTo(expected);
-              lowered.remove(member);
-              assertThat(committed(incoming, lowered)).isEqualTo(expected);
-            }
-          });
+      indexes.forEach((member, index) -> {
+        if (index < decided) { // it does not decide: less of it changes nothing
+          var lowered = new HashMap<>(indexes);
+          lowered.put(member, index - 1);
+          assertThat(committed(incoming, lowered)).isEqualTo(expected);
+          lowered.remove(member);
+          assertThat(committed(incoming, lowered)).isEqualTo(expected);
+        }
+      });
     }
   }
 

@@ -124,11 +124,10 @@ public final class CoreDriver {
     Effects effects = core.step(Stream.concat(Stream.of(tick), Stream.of(events)).toList());
     effects
         .persist()
-        .ifPresent(
-            batch -> {
-              disk.write(batch);
-              lastBatch = batch.number();
-            });
+        .ifPresent(batch -> {
+          disk.write(batch);
+          lastBatch = batch.number();
+        });
     return effects;
   }
 

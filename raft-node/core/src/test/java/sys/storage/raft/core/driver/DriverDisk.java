@@ -138,11 +138,10 @@ public final class DriverDisk implements LogReader, SnapshotReader {
     batch.hardState().ifPresent(state -> hardState = state);
     batch
         .compactTo()
-        .ifPresent(
-            to -> {
-              compactedTo = to;
-              entries.headMap(to, true).clear();
-            });
+        .ifPresent(to -> {
+          compactedTo = to;
+          entries.headMap(to, true).clear();
+        });
     removed |= batch.removed().isPresent();
     staticPeers = batch.staticPeers().or(() -> staticPeers);
     promisedNanos = batch.promisedNanos().orElse(promisedNanos);

@@ -45,10 +45,9 @@ final class DiscardTest {
   @Test
   void withoutAThreadTheBlocksGoAtOnce() throws IOException {
     var refused =
-        new SpaceReclaimer(
-            _ -> {
-              throw new OutOfMemoryError("unable to create native thread");
-            });
+        new SpaceReclaimer(_ -> {
+          throw new OutOfMemoryError("unable to create native thread");
+        });
     new LocalDisk(_ -> {}, refused).discard(file, true);
     assertThat(file).doesNotExist();
     assertThat(refused.pendingBytes()).isZero();

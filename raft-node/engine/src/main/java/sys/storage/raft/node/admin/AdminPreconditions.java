@@ -55,14 +55,13 @@ public final class AdminPreconditions {
     String name = node.self().name();
     RaftMember member =
         node.member()
-            .orElseThrow(
-                () ->
-                    ProblemException.conflict(
-                        Problem.BLANK_NODE,
-                        whyNoMember(
-                            name
-                                + " is blank: bootstrap it, or ask the leader to add it as a"
-                                + " learner")));
+            .orElseThrow(() ->
+                ProblemException.conflict(
+                    Problem.BLANK_NODE,
+                    whyNoMember(
+                        name
+                            + " is blank: bootstrap it, or ask the leader to add it as a"
+                            + " learner")));
     checkCluster(member.clusterId(), clusterId);
     if (member.status().role() == Role.RETIRED) {
       throw ProblemException.conflict(
@@ -184,12 +183,11 @@ public final class AdminPreconditions {
   CompletableFuture<CoreStatus> leaderStatus(RaftMember member, AdminRequest request) {
     return member
         .freshStatus()
-        .thenApply(
-            core -> {
-              checkLeads(core);
-              checkEpoch(core, request.operatorEpoch());
-              return core;
-            });
+        .thenApply(core -> {
+          checkLeads(core);
+          checkEpoch(core, request.operatorEpoch());
+          return core;
+        });
   }
 
   static Duration patience(long timeoutMillis) {

@@ -28,16 +28,14 @@ public final class CatchUpOperation {
     RaftMember member = preconditions.member(request.clusterId());
     return preconditions
         .leaderStatus(member, request)
-        .thenCompose(
-            _ ->
-                member.awaitStatus(
-                    core -> core.role() != Role.LEADER || catchUp(core).caughtUp(), patience))
-        .thenApply(
-            core -> {
-              preconditions.checkLeads(core);
-              preconditions.checkEpoch(core, request.operatorEpoch());
-              return new AdminResultEnvelope<>(catchUp(core), request.clusterId(), core);
-            });
+        .thenCompose(_ ->
+            member.awaitStatus(
+                core -> core.role() != Role.LEADER || catchUp(core).caughtUp(), patience))
+        .thenApply(core -> {
+          preconditions.checkLeads(core);
+          preconditions.checkEpoch(core, request.operatorEpoch());
+          return new AdminResultEnvelope<>(catchUp(core), request.clusterId(), core);
+        });
   }
 
   private static AdminResult.CatchUpProgress catchUp(CoreStatus core) {

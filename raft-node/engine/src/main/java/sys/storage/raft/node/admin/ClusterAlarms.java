@@ -60,12 +60,11 @@ public final class ClusterAlarms {
     return refresh()
         .thenApply(_ -> true)
         .completeOnTimeout(false, PROBE_WAIT_MILLIS, TimeUnit.MILLISECONDS)
-        .thenApply(
-            _ ->
-                judge().stream()
-                    .filter(alarm -> alarm.member().equals(node.self()))
-                    .map(Alarm::type)
-                    .min(Comparator.naturalOrder()));
+        .thenApply(_ ->
+            judge().stream()
+                .filter(alarm -> alarm.member().equals(node.self()))
+                .map(Alarm::type)
+                .min(Comparator.naturalOrder()));
   }
 
   /** Returns what this member itself knows to be wrong with its data. */

@@ -68,10 +68,8 @@ public final class DeclaredUsers {
       var _ = before.after(request.build());
       wanted
           .password()
-          .ifPresent(
-              it ->
-                  request.setPasswordHash(
-                      hashOf(it, before.accounts().passwordHash(wanted.name()))));
+          .ifPresent(it ->
+              request.setPasswordHash(hashOf(it, before.accounts().passwordHash(wanted.name()))));
       boolean matches = before.after(request.build()).equals(before);
       if (!matches) {
         commands.accept(EtcdCommand.Kind.DECLARE_USER, request.build());
@@ -149,11 +147,9 @@ public final class DeclaredUsers {
     }
     String hash =
         present
-            .filter(
-                it ->
-                    digest(it, password).equals(verified.getIfPresent(it))
-                        || (PasswordHashes.isWellFormed(it)
-                            && PasswordHashes.matches(it, password)))
+            .filter(it ->
+                digest(it, password).equals(verified.getIfPresent(it))
+                    || (PasswordHashes.isWellFormed(it) && PasswordHashes.matches(it, password)))
             .orElseGet(() -> PasswordHashes.of(password));
     verified.put(hash, digest(hash, password));
     return hash;

@@ -81,13 +81,12 @@ public final class FeatureLevelUpgrader implements AutoCloseable {
    * Adds a check as soon as a leader is known, because a new cluster's first writes wait for it.
    */
   public void checkAfterFirstElection() {
-    node.whenRunning(
-        member -> {
-          var _ =
-              member
-                  .awaitStatus(it -> it.leader().isPresent(), interval)
-                  .thenRun(() -> check.ifPresent(PeriodicCheck::lookNow));
-        });
+    node.whenRunning(member -> {
+      var _ =
+          member
+              .awaitStatus(it -> it.leader().isPresent(), interval)
+              .thenRun(() -> check.ifPresent(PeriodicCheck::lookNow));
+    });
   }
 
   private boolean isDue() {

@@ -47,21 +47,18 @@ public final class LeaveJointOperation {
     request.removed().forEach(gone -> removed.add(AdminPreconditions.id(gone)));
     return preconditions
         .leaderStatus(member, request)
-        .thenCompose(
-            found -> {
-              check(found, request, removed);
-              member.post(new Event.AnnounceRemoval(removed, request.operatorEpoch()));
-              return member.awaitStatus(
-                  core ->
-                      core.role() != Role.LEADER || left(core, member.self(), removed).finished(),
-                  patience);
-            })
-        .thenApply(
-            core -> {
-              preconditions.checkLeads(core);
-              return new AdminResultEnvelope<>(
-                  left(core, member.self(), removed), request.clusterId(), core);
-            });
+        .thenCompose(found -> {
+          check(found, request, removed);
+          member.post(new Event.AnnounceRemoval(removed, request.operatorEpoch()));
+          return member.awaitStatus(
+              core -> core.role() != Role.LEADER || left(core, member.self(), removed).finished(),
+              patience);
+        })
+        .thenApply(core -> {
+          preconditions.checkLeads(core);
+          return new AdminResultEnvelope<>(
+              left(core, member.self(), removed), request.clusterId(), core);
+        });
   }
 
   private static void check(

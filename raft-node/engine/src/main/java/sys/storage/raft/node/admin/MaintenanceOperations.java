@@ -63,13 +63,12 @@ public final class MaintenanceOperations {
         linearizable
             ? member
                 .read(false)
-                .thenCompose(
-                    reply -> {
-                      if (reply instanceof Reply.Refused refused) {
-                        throw preconditions.refused(refused.refusal());
-                      }
-                      return member.freshStatus();
-                    })
+                .thenCompose(reply -> {
+                  if (reply instanceof Reply.Refused refused) {
+                    throw preconditions.refused(refused.refusal());
+                  }
+                  return member.freshStatus();
+                })
             : member.freshStatus();
     return status.thenApply(core -> statusBuilder.of(member, core));
   }
@@ -80,20 +79,19 @@ public final class MaintenanceOperations {
     Optional<MemberId> target = request.target().map(AdminPreconditions::id);
     return member
         .freshStatus()
-        .thenCompose(
-            core -> {
-              preconditions.checkEpoch(core, request.operatorEpoch());
-              if (target.isPresent() && core.leader().equals(target)) {
-                return CompletableFuture.completedFuture(
-                    new AdminResultEnvelope<>(
-                        new AdminResult.Transferred(true, Member.of(target.get())),
-                        request.clusterId(),
-                        core));
-              }
-              return member
-                  .request(id -> new Event.TransferLeadership(id, target, request.operatorEpoch()))
-                  .thenCompose(reply -> transferred(member, reply));
-            });
+        .thenCompose(core -> {
+          preconditions.checkEpoch(core, request.operatorEpoch());
+          if (target.isPresent() && core.leader().equals(target)) {
+            return CompletableFuture.completedFuture(
+                new AdminResultEnvelope<>(
+                    new AdminResult.Transferred(true, Member.of(target.get())),
+                    request.clusterId(),
+                    core));
+          }
+          return member
+              .request(id -> new Event.TransferLeadership(id, target, request.operatorEpoch()))
+              .thenCompose(reply -> transferred(member, reply));
+        });
   }
 
   private CompletableFuture<AdminResultEnvelope<AdminResult.Transferred>> transferred(
@@ -113,15 +111,13 @@ public final class MaintenanceOperations {
     RaftMember member = preconditions.member(request.clusterId());
     return member
         .freshStatus()
-        .thenCompose(
-            core -> {
-              preconditions.checkEpoch(core, request.operatorEpoch());
-              return member.takeSnapshot(TransferThrottle.UNLIMITED);
-            })
-        .thenCompose(
-            taken ->
-                AdminPreconditions.report(
-                    member, _ -> new AdminResult.SnapshotTaken(taken.index(), taken.sizeBytes())));
+        .thenCompose(core -> {
+          preconditions.checkEpoch(core, request.operatorEpoch());
+          return member.takeSnapshot(TransferThrottle.UNLIMITED);
+        })
+        .thenCompose(taken ->
+            AdminPreconditions.report(
+                member, _ -> new AdminResult.SnapshotTaken(taken.index(), taken.sizeBytes())));
   }
 
   /**
@@ -152,17 +148,16 @@ public final class MaintenanceOperations {
     RaftMember member = preconditions.member(done ? request.newClusterId() : request.clusterId());
     return member
         .freshStatus()
-        .thenApply(
-            core -> {
-              if (!done) {
-                checkAlone(core, request);
-              }
-              return new AdminResultEnvelope<>(
-                  new AdminResult.NewCluster(
-                      done, request.newClusterId(), core.lastIndex(), core.lastTerm()),
-                  member.clusterId(),
-                  core);
-            });
+        .thenApply(core -> {
+          if (!done) {
+            checkAlone(core, request);
+          }
+          return new AdminResultEnvelope<>(
+              new AdminResult.NewCluster(
+                  done, request.newClusterId(), core.lastIndex(), core.lastTerm()),
+              member.clusterId(),
+              core);
+        });
   }
 
   /**

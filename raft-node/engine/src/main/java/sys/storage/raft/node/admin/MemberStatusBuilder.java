@@ -86,10 +86,9 @@ public final class MemberStatusBuilder {
   public NodeStatus status() {
     return node.member()
         .map(member -> of(member, member.status()))
-        .orElseGet(
-            () ->
-                withProblems(
-                    node.inactive().map(this::inactive).orElseGet(() -> blank(node.clusterId()))));
+        .orElseGet(() ->
+            withProblems(
+                node.inactive().map(this::inactive).orElseGet(() -> blank(node.clusterId()))));
   }
 
   private NodeStatus withProblems(NodeStatus status) {
@@ -252,17 +251,15 @@ public final class MemberStatusBuilder {
 
   private static Optional<TransferStatus> transfer(CoreStatus.PeerStatus peer) {
     return peer.transfer()
-        .map(
-            it ->
-                new TransferStatus(
-                    Member.of(peer.member()),
-                    it.bytes(),
-                    it.totalBytes(),
-                    it.bytesPerSecond(),
-                    it.bytesPerSecond() == 0
-                        ? Optional.empty()
-                        : Optional.of(
-                            Math.ceilDiv(it.totalBytes() - it.bytes(), it.bytesPerSecond())),
-                    it.attempt()));
+        .map(it ->
+            new TransferStatus(
+                Member.of(peer.member()),
+                it.bytes(),
+                it.totalBytes(),
+                it.bytesPerSecond(),
+                it.bytesPerSecond() == 0
+                    ? Optional.empty()
+                    : Optional.of(Math.ceilDiv(it.totalBytes() - it.bytes(), it.bytesPerSecond())),
+                it.attempt()));
   }
 }

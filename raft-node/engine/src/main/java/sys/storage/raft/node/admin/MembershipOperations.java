@@ -52,20 +52,19 @@ public final class MembershipOperations {
     Duration patience = alreadyDone ? Duration.ZERO : BIRTH_TIMEOUT;
     return member
         .awaitStatus(MembershipOperations::lives, patience)
-        .thenApply(
-            core -> {
-              if (!alreadyDone && !lives(core)) {
-                throw ProblemException.outcomeUnknown(
-                    "the member is initialized but is not the leader of its cluster yet: check"
-                        + " /admin/status");
-              }
-              preconditions.checkEpoch(core, request.operatorEpoch());
-              return new AdminResultEnvelope<>(
-                  new AdminResult.Changed(
-                      alreadyDone, core.term(), MemberStatusBuilder.configuration(core)),
-                  request.clusterId(),
-                  core);
-            });
+        .thenApply(core -> {
+          if (!alreadyDone && !lives(core)) {
+            throw ProblemException.outcomeUnknown(
+                "the member is initialized but is not the leader of its cluster yet: check"
+                    + " /admin/status");
+          }
+          preconditions.checkEpoch(core, request.operatorEpoch());
+          return new AdminResultEnvelope<>(
+              new AdminResult.Changed(
+                  alreadyDone, core.term(), MemberStatusBuilder.configuration(core)),
+              request.clusterId(),
+              core);
+        });
   }
 
   private static boolean lives(CoreStatus core) {

@@ -116,10 +116,9 @@ public final class StateDivergenceDetector {
     theirs.hashes().stream()
         .filter(at -> !own.getOrDefault(at.index(), at.hash()).equals(at.hash()))
         .findFirst()
-        .ifPresent(
-            at ->
-                violations.report(
-                    "the state of %s differs from that of %s, at index %d or earlier"
-                        .formatted(peer.name(), member.self().name(), at.index())));
+        .ifPresent(at ->
+            violations.report(
+                "the state of %s differs from that of %s, at index %d or earlier"
+                    .formatted(peer.name(), member.self().name(), at.index())));
   }
 }

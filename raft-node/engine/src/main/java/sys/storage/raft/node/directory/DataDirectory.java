@@ -128,11 +128,10 @@ public final class DataDirectory implements Closeable {
   public void format(UUID clusterId) throws IOException {
     metadata
         .clusterId()
-        .ifPresent(
-            present -> {
-              throw new IllegalStateException(
-                  "%s already belongs to cluster %s".formatted(root, present));
-            });
+        .ifPresent(present -> {
+          throw new IllegalStateException(
+              "%s already belongs to cluster %s".formatted(root, present));
+        });
     belongTo(clusterId, metadata.place());
   }
 

@@ -21,11 +21,10 @@ final class FenceFile {
    * was later created from the same data.
    */
   Optional<UUID> successorOf(UUID clusterId) throws IOException {
-    return file.read(
-            json ->
-                new Fence(
-                    UUID.fromString(json.required("clusterId").asText()),
-                    UUID.fromString(json.required("successorClusterId").asText())))
+    return file.read(json ->
+            new Fence(
+                UUID.fromString(json.required("clusterId").asText()),
+                UUID.fromString(json.required("successorClusterId").asText())))
         .filter(fence -> fence.clusterId().equals(clusterId))
         .map(Fence::successorClusterId);
   }

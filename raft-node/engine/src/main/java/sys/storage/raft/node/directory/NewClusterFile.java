@@ -27,13 +27,12 @@ final class NewClusterFile {
    * @throws CorruptionException when the file is damaged
    */
   Optional<NewClusterDecision> read() throws IOException {
-    return file.read(
-        json ->
-            new NewClusterDecision(
-                UUID.fromString(json.required("clusterId").asText()),
-                UUID.fromString(json.required("newClusterId").asText()),
-                json.required("operatorEpoch").asLong(),
-                Optional.ofNullable(json.get("place")).map(JsonNode::asText)));
+    return file.read(json ->
+        new NewClusterDecision(
+            UUID.fromString(json.required("clusterId").asText()),
+            UUID.fromString(json.required("newClusterId").asText()),
+            json.required("operatorEpoch").asLong(),
+            Optional.ofNullable(json.get("place")).map(JsonNode::asText)));
   }
 
   void write(NewClusterDecision decision) throws IOException {

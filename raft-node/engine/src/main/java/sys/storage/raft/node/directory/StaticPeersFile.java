@@ -28,12 +28,11 @@ final class StaticPeersFile {
    * @throws CorruptionException when the file is damaged
    */
   Optional<StaticPeers> read() throws IOException {
-    return file.read(
-        json -> {
-          var voters = new TreeSet<MemberId>();
-          json.required("voters").forEach(voter -> voters.add(MemberId.parse(voter.asText())));
-          return new StaticPeers(voters, json.required("operatorEpoch").asLong());
-        });
+    return file.read(json -> {
+      var voters = new TreeSet<MemberId>();
+      json.required("voters").forEach(voter -> voters.add(MemberId.parse(voter.asText())));
+      return new StaticPeers(voters, json.required("operatorEpoch").asLong());
+    });
   }
 
   void write(StaticPeers peers) throws IOException {

@@ -41,18 +41,17 @@ final class LeaseBucketWriter {
 
   void writeTo(BoltWriter file) throws IOException {
     BoltWriter.Tree bucket = file.bucket("lease");
-    sort.drain(
-        record -> {
-          long id = Longs.fromByteArray(record);
-          if (id != previous) {
-            long seconds = ByteBuffer.wrap(record).getLong(Long.BYTES + 1);
-            bucket.put(
-                Longs.toByteArray(id),
-                Lease.newBuilder().setID(id).setTTL(seconds).build().toByteArray());
-            previous = id;
-            written++;
-          }
-        });
+    sort.drain(record -> {
+      long id = Longs.fromByteArray(record);
+      if (id != previous) {
+        long seconds = ByteBuffer.wrap(record).getLong(Long.BYTES + 1);
+        bucket.put(
+            Longs.toByteArray(id),
+            Lease.newBuilder().setID(id).setTTL(seconds).build().toByteArray());
+        previous = id;
+        written++;
+      }
+    });
   }
 
   long written() {

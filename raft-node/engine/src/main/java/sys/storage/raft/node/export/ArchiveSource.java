@@ -109,15 +109,14 @@ public final class ArchiveSource implements MemberListener {
 
   /** The progress of the archive; empty if no archiver has reported any. */
   public Optional<NodeStatus.Archive> status() {
-    return report.map(
-        last ->
-            new NodeStatus.Archive(
-                last.progress().archiver(),
-                last.progress().until().toString(),
-                last.progress()
-                    .delay()
-                    .plusNanos(System.nanoTime() - last.receivedNanos())
-                    .toMillis()));
+    return report.map(last ->
+        new NodeStatus.Archive(
+            last.progress().archiver(),
+            last.progress().until().toString(),
+            last.progress()
+                .delay()
+                .plusNanos(System.nanoTime() - last.receivedNanos())
+                .toMillis()));
   }
 
   /** The archive has all writes before this time, in seconds since 1970; 0 when unknown. */

@@ -132,20 +132,18 @@ public final class UsageScan {
 
   private void count(PinnedRevision pinned) throws EtcdFailure {
     KeyRange range = Pages.range(grouping.prefix());
-    watches.forEach(
-        (start, count) -> {
-          if (start.startsWith(grouping.prefix())) {
-            sumsOf(start).watches += count;
-          }
-        });
-    pinned.forEachChange(
-        change -> {
-          if (range.contains(change.key())) {
-            Sums sums = sumsOf(Pages.bytes(change.key()));
-            sums.historyBytes += change.bytes();
-            sums.writes += change.revision() > rateAfter ? 1 : 0;
-          }
-        });
+    watches.forEach((start, count) -> {
+      if (start.startsWith(grouping.prefix())) {
+        sumsOf(start).watches += count;
+      }
+    });
+    pinned.forEachChange(change -> {
+      if (range.contains(change.key())) {
+        Sums sums = sumsOf(Pages.bytes(change.key()));
+        sums.historyBytes += change.bytes();
+        sums.writes += change.revision() > rateAfter ? 1 : 0;
+      }
+    });
     Optional<Key> after = Optional.empty();
     do {
       Keyspace.Slice slice = pinned.read(range, after);
@@ -192,10 +190,9 @@ public final class UsageScan {
 
   private static boolean isNotable(Sums sums, Sums total) {
     return COUNTS.stream()
-        .anyMatch(
-            count ->
-                count.applyAsLong(sums)
-                    >= Math.max(NOTABLE_COUNT, count.applyAsLong(total) / NOTABLE_PART));
+        .anyMatch(count ->
+            count.applyAsLong(sums)
+                >= Math.max(NOTABLE_COUNT, count.applyAsLong(total) / NOTABLE_PART));
   }
 
   public UsageReport report(

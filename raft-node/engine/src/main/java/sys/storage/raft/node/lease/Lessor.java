@@ -228,16 +228,15 @@ public final class Lessor {
     var _ =
         member
             .read(false, Runnable::run)
-            .whenComplete(
-                (reply, _) ->
-                    clock.after(
-                        Math.min(clock.nanos() - begin, LONGEST_GRACE_NANOS),
-                        () -> {
-                          confirming.set(false);
-                          if (reply instanceof Reply.ReadReady && member.status().term() == term) {
-                            expiry.run();
-                          }
-                        }));
+            .whenComplete((reply, _) ->
+                clock.after(
+                    Math.min(clock.nanos() - begin, LONGEST_GRACE_NANOS),
+                    () -> {
+                      confirming.set(false);
+                      if (reply instanceof Reply.ReadReady && member.status().term() == term) {
+                        expiry.run();
+                      }
+                    }));
   }
 
   private CompletableFuture<?> revoke(RaftMember member, long id, long term, long checkedNanos) {
@@ -268,14 +267,13 @@ public final class Lessor {
     return ending
         .getOrDefault(id, CompletableFuture.completedFuture(true))
         .thenCompose(_ -> command.get())
-        .whenComplete(
-            (result, _) -> {
-              boolean created =
-                  result instanceof CommandResult.Executed(long _, byte[] reply)
-                      && leases.wasCreated(reply);
-              deadlines.granted(
-                  id, created ? leases.secondsOf(id) : OptionalLong.empty(), clock.nanos());
-            })
+        .whenComplete((result, _) -> {
+          boolean created =
+              result instanceof CommandResult.Executed(long _, byte[] reply)
+                  && leases.wasCreated(reply);
+          deadlines.granted(
+              id, created ? leases.secondsOf(id) : OptionalLong.empty(), clock.nanos());
+        })
         // A caller that times out completes this future, which would skip the step above.
         .copy();
   }

@@ -78,10 +78,8 @@ public record StoredLeases(ReadableState state) implements Lessor.Leases {
     // The caller is an event loop, which must not wait while a long command holds the state.
     return state
         .readAtOnce(() -> Optional.of(CompletableFuture.completedFuture(denial(caller, id))))
-        .orElseGet(
-            () ->
-                CompletableFuture.supplyAsync(
-                    () -> denial(caller, id), Thread::startVirtualThread));
+        .orElseGet(() ->
+            CompletableFuture.supplyAsync(() -> denial(caller, id), Thread::startVirtualThread));
   }
 
   private Optional<EtcdFailure.Reason> denial(Caller caller, long id) {

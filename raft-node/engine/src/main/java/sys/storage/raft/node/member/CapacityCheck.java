@@ -147,19 +147,17 @@ final class CapacityCheck {
     // The client learns the result last, so that its next write finds the room counted correctly.
     var answer = new CompletableFuture<ProposalResult>();
     var _ =
-        result.whenComplete(
-            (outcome, failure) -> {
-              unansweredBytes.addAndGet(-size);
-              if (failure instanceof NodeBusyException
-                  || outcome instanceof ProposalResult.Refused) {
-                charged.forEach(allowance -> allowance.bytes.addAndGet(size));
-              }
-              if (failure == null) {
-                answer.complete(outcome);
-              } else {
-                answer.completeExceptionally(failure);
-              }
-            });
+        result.whenComplete((outcome, failure) -> {
+          unansweredBytes.addAndGet(-size);
+          if (failure instanceof NodeBusyException || outcome instanceof ProposalResult.Refused) {
+            charged.forEach(allowance -> allowance.bytes.addAndGet(size));
+          }
+          if (failure == null) {
+            answer.complete(outcome);
+          } else {
+            answer.completeExceptionally(failure);
+          }
+        });
     return answer;
   }
 

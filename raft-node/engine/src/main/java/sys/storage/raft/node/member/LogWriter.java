@@ -62,9 +62,8 @@ final class LogWriter implements Work {
     listener.written(writing, result, clock.nanos() - before);
     result
         .refused()
-        .forEach(
-            refused ->
-                mailbox.post(new Event.SnapshotRefused(refused.snapshotIndex(), refused.reason())));
+        .forEach(refused ->
+            mailbox.post(new Event.SnapshotRefused(refused.snapshotIndex(), refused.reason())));
     mailbox.post(new Event.Persisted(writing.getLast().number()));
     writing = List.of();
   }

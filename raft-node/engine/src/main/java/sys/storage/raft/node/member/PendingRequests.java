@@ -153,16 +153,15 @@ public final class PendingRequests {
   public void skipped(long toIndex) {
     commands
         .entrySet()
-        .removeIf(
-            entry -> {
-              boolean gone = entry.getKey() <= toIndex;
-              if (gone) {
-                unknown(
-                    entry.getValue(),
-                    "this member fell behind and received a snapshot instead of the entry");
-              }
-              return gone;
-            });
+        .removeIf(entry -> {
+          boolean gone = entry.getKey() <= toIndex;
+          if (gone) {
+            unknown(
+                entry.getValue(),
+                "this member fell behind and received a snapshot instead of the entry");
+          }
+          return gone;
+        });
   }
 
   /** Removes a request that the mailbox did not accept. */
@@ -180,14 +179,13 @@ public final class PendingRequests {
   public void abandon(String reason) {
     Map<Long, Waiting> left = new HashMap<>(requests);
     requests.clear();
-    left.forEach(
-        (id, waiting) -> {
-          switch (waiting) {
-            case Waiting.ForCommand(CompletableFuture<ProposalResult> outcome) ->
-                outcome.complete(new ProposalResult.Unknown(reason));
-            case Waiting.ForReply(CompletableFuture<Reply> reply) -> reply.cancel(false);
-          }
-        });
+    left.forEach((id, waiting) -> {
+      switch (waiting) {
+        case Waiting.ForCommand(CompletableFuture<ProposalResult> outcome) ->
+            outcome.complete(new ProposalResult.Unknown(reason));
+        case Waiting.ForReply(CompletableFuture<Reply> reply) -> reply.cancel(false);
+      }
+    });
     commands.values().forEach(waiting -> unknown(waiting, reason));
     commands.clear();
   }

@@ -316,9 +316,8 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
   @Override
   public CompletableFuture<ReadResult> readable(boolean lease, Executor starter) {
     return read(lease, starter)
-        .handle(
-            (reply, failure) ->
-                failure == null ? ReadResult.of(reply) : RetryableRefusal.of(failure));
+        .handle((reply, failure) ->
+            failure == null ? ReadResult.of(reply) : RetryableRefusal.of(failure));
   }
 
   /**
@@ -339,11 +338,10 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
 
   private CompletableFuture<Reply> readIndex(boolean lease, Runnable confirmed) {
     return request(id -> new Event.Read(id, lease))
-        .thenCompose(
-            reply -> {
-              confirmed.run();
-              return awaitApplied(reply);
-            });
+        .thenCompose(reply -> {
+          confirmed.run();
+          return awaitApplied(reply);
+        });
   }
 
   private CompletableFuture<Reply> awaitApplied(Reply reply) {

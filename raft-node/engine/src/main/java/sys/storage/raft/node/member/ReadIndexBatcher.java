@@ -72,15 +72,14 @@ public final class ReadIndexBatcher<T> {
     var _ =
         round
             .begin(letNextBegin)
-            .whenComplete(
-                (reply, failure) -> {
-                  letNextBegin.run();
-                  if (failure == null) {
-                    readable.complete(reply);
-                  } else {
-                    readable.completeExceptionally(failure);
-                  }
-                });
+            .whenComplete((reply, failure) -> {
+              letNextBegin.run();
+              if (failure == null) {
+                readable.complete(reply);
+              } else {
+                readable.completeExceptionally(failure);
+              }
+            });
   }
 
   private void beginNext() {

@@ -81,11 +81,10 @@ record SpoolFile(FileChannel channel, Optional<Outside> outside) {
           outside
               .get()
               .io()
-              .submit(
-                  () -> {
-                    channel.close();
-                    return channel;
-                  });
+              .submit(() -> {
+                channel.close();
+                return channel;
+              });
     }
   }
 

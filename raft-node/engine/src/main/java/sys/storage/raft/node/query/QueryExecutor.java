@@ -85,11 +85,10 @@ public final class QueryExecutor implements Queries {
       case LeaderQuery.SameUsersAndMembers theirs ->
           leader
               .readable(false, Runnable::run)
-              .thenApply(
-                  read ->
-                      theirs.equals(LeaderQuery.SameUsersAndMembers.as(leader, state))
-                          ? read
-                          : OUTDATED);
+              .thenApply(read ->
+                  theirs.equals(LeaderQuery.SameUsersAndMembers.as(leader, state))
+                      ? read
+                      : OUTDATED);
       case LeaderQuery.OneKey _,
           LeaderQuery.KeyRevision _,
           LeaderQuery.Page _,

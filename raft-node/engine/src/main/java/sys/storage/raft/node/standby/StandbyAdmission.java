@@ -50,10 +50,8 @@ public final class StandbyAdmission implements Admission {
     }
     Lineage lineage = state.lineage();
     return readRefusal()
-        .or(
-            () ->
-                Optional.of(WAITING)
-                    .filter(_ -> lineage.standbyTerm() > 0 && holdsWrites(lineage)));
+        .or(() ->
+            Optional.of(WAITING).filter(_ -> lineage.standbyTerm() > 0 && holdsWrites(lineage)));
   }
 
   private boolean isRecovering() {

@@ -531,11 +531,10 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
 
   @Override
   public StateReadResult<PinnedRevision> pin(OptionalLong revision) {
-    return read(
-        () -> {
-          long at = revision.orElse(keyspace.revision());
-          return at(at, () -> new PinnedRevision(this::readSlice, at, pins.add(at + 1)));
-        });
+    return read(() -> {
+      long at = revision.orElse(keyspace.revision());
+      return at(at, () -> new PinnedRevision(this::readSlice, at, pins.add(at + 1)));
+    });
   }
 
   /** Runs a read if the revision is readable. The caller must hold the lock. */
@@ -556,11 +555,10 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
 
   @Override
   public HistoryPins.Pin pinChanges(OptionalLong from) {
-    return read(
-        () -> {
-          long first = from.orElse(keyspace.revision() + 1);
-          return first < keyspace.compactor().firstWatched() ? pins.released() : pins.add(first);
-        });
+    return read(() -> {
+      long first = from.orElse(keyspace.revision() + 1);
+      return first < keyspace.compactor().firstWatched() ? pins.released() : pins.add(first);
+    });
   }
 
   @Override

@@ -136,10 +136,9 @@ public final class StateCapture implements StateMachine.Capture {
       var out = new SnapshotBody.Writer(body, version);
       History.Slice slice =
           read(() -> keyspace.history().slice(position, historyEnd))
-              .orElseThrow(
-                  () ->
-                      new IOException(
-                          "new data needed the memory of the history while its snapshot was being written: try again"));
+              .orElseThrow(() ->
+                  new IOException(
+                      "new data needed the memory of the history while its snapshot was being written: try again"));
       for (HistoryRecord change : slice.changes()) {
         out.change(change);
       }

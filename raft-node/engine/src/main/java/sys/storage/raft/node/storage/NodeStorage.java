@@ -73,11 +73,10 @@ public final class NodeStorage implements Closeable {
       throws IOException {
     directory
         .clusterId()
-        .ifPresent(
-            present -> {
-              throw new IllegalStateException(
-                  "%s already belongs to cluster %s".formatted(directory.root(), present));
-            });
+        .ifPresent(present -> {
+          throw new IllegalStateException(
+              "%s already belongs to cluster %s".formatted(directory.root(), present));
+        });
     DurableLog.create(
             directory.disk(),
             directory.logDirectory(),

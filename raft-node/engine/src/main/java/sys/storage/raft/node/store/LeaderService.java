@@ -74,11 +74,10 @@ final class LeaderService {
     CompletableFuture<Optional<EtcdFailure.Reason>> denial = leases.renewalDenial(caller, id);
     // The starter takes tasks only until this method returns.
     Executor round = denial.isDone() ? starter : Runnable::run;
-    return denial.thenCompose(
-        reason ->
-            reason.isPresent()
-                ? denied(reason.get())
-                : lessor.renew(leader, id, round).thenApply(it -> result(leader, id, it)));
+    return denial.thenCompose(reason ->
+        reason.isPresent()
+            ? denied(reason.get())
+            : lessor.renew(leader, id, round).thenApply(it -> result(leader, id, it)));
   }
 
   private static CompletableFuture<CommandResult> denied(EtcdFailure.Reason reason) {

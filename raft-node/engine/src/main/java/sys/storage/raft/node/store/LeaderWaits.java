@@ -67,11 +67,10 @@ final class LeaderWaits {
       long term, CompletableFuture<CommandResult> answer) {
     return sweeper
         .orElse(answer, new LeaderChange(term, 0), UNCONFIRMED)
-        .thenApply(
-            result ->
-                result instanceof CommandResult.Unknown(String why)
-                    ? new RetryableRefusal(RetryableRefusal.Why.NOT_LEADING, why)
-                    : result);
+        .thenApply(result ->
+            result instanceof CommandResult.Unknown(String why)
+                ? new RetryableRefusal(RetryableRefusal.Why.NOT_LEADING, why)
+                : result);
   }
 
   /** Limits the wait for a read index. */

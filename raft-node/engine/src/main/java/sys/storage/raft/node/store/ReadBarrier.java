@@ -96,15 +96,13 @@ final class ReadBarrier {
     // The leader answers when it has executed its log, so a long command delays the answer.
     CompletableFuture<Boolean> answeredInTime =
         lag.orElse(answer.thenApply(_ -> true), TimeoutSweeper.EarlyEnd.NEVER, false);
-    return answeredInTime.thenCompose(
-        inTime -> {
-          if (!inTime) {
-            letNextBegin.run();
-          }
-          return answer.thenCompose(
-              position ->
-                  executed(member, position, !inTime && member.executesLong() ? catchUp : lag));
-        });
+    return answeredInTime.thenCompose(inTime -> {
+      if (!inTime) {
+        letNextBegin.run();
+      }
+      return answer.thenCompose(
+          position -> executed(member, position, !inTime && member.executesLong() ? catchUp : lag));
+    });
   }
 
   private CompletableFuture<ReadResult> executed(

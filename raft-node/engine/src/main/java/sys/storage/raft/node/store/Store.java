@@ -272,14 +272,13 @@ public final class Store implements AutoCloseable {
     return route
         .link()
         .ask(ForwardedRequest.Kind.EXECUTE, command, eventLoop)
-        .thenApply(
-            answer -> {
-              if (answer.status() == ForwardedResponse.Status.EXECUTED) {
-                // The follower need not wait for the leader's next message to execute the command.
-                member.post(new Event.KnownCommitted(answer.index(), answer.term()));
-              }
-              return answer.toCommand();
-            });
+        .thenApply(answer -> {
+          if (answer.status() == ForwardedResponse.Status.EXECUTED) {
+            // The follower need not wait for the leader's next message to execute the command.
+            member.post(new Event.KnownCommitted(answer.index(), answer.term()));
+          }
+          return answer.toCommand();
+        });
   }
 
   private CommandResult learned(Route.Linked route, CommandResult result) {
@@ -292,11 +291,10 @@ public final class Store implements AutoCloseable {
     if (whenBehind == WhenBehind.ANSWER && commandBytes > Payload.TINY_BYTES) {
       chargeUntilExecuted(commandBytes, result.thenApply(Received::index));
     }
-    return result.thenCompose(
-        end ->
-            end.index() == 0
-                ? CompletableFuture.completedFuture(end.value())
-                : executedHere(end.index(), whenBehind).thenApply(_ -> end.value()));
+    return result.thenCompose(end ->
+        end.index() == 0
+            ? CompletableFuture.completedFuture(end.value())
+            : executedHere(end.index(), whenBehind).thenApply(_ -> end.value()));
   }
 
   /**

@@ -94,15 +94,14 @@ final class TimeoutSweeper {
     var one = new Awaited(answer, 0, early);
     awaited.add(one);
     schedule();
-    return answer.handle(
-        (result, failure) -> {
-          one.answer = ANSWERED; // A large reply must not stay on the heap until the next sweep.
-          if (failure == null) {
-            return result;
-          }
-          requireTimeout(failure);
-          return late;
-        });
+    return answer.handle((result, failure) -> {
+      one.answer = ANSWERED; // A large reply must not stay on the heap until the next sweep.
+      if (failure == null) {
+        return result;
+      }
+      requireTimeout(failure);
+      return late;
+    });
   }
 
   private void schedule() {

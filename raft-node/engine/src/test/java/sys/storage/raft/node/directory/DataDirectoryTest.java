@@ -50,10 +50,9 @@ final class DataDirectoryTest {
   @Test
   void aDirectoryOfAnotherUserIsNamedWithWhatToDo() {
     var disk = new MemoryDisk();
-    disk.setFault(
-        call -> {
-          throw new AccessDeniedException(call.path().toString());
-        });
+    disk.setFault(call -> {
+      throw new AccessDeniedException(call.path().toString());
+    });
     assertThatThrownBy(() -> DataDirectory.open(disk, Path.of("/data"), "demo-0"))
         .hasMessageMatching(
             "the data directory /data cannot be used: user .* has no access to /data.*; change its owner.*");
@@ -219,12 +218,11 @@ final class DataDirectoryTest {
   void aClusterThatARestartFindsIsDurable() throws IOException {
     var disk = new MemoryDisk();
     DataDirectory directory = DataDirectory.open(disk, parent, "demo-0");
-    disk.setFault(
-        call -> {
-          if (call.name().equals("syncDirectory")) {
-            throw new MemoryDisk.Crash();
-          }
-        });
+    disk.setFault(call -> {
+      if (call.name().equals("syncDirectory")) {
+        throw new MemoryDisk.Crash();
+      }
+    });
     assertThatThrownBy(() -> directory.format(CLUSTER)).isInstanceOf(MemoryDisk.Crash.class);
     disk.setFault(call -> {});
 

@@ -69,13 +69,12 @@ class EtcdFileTest {
       var rights = new PermissionChecker(accounts);
       rights.require(
           PermissionChecker.Use.READ, alice, ByteString.copyFromUtf8("many/1"), ByteString.EMPTY);
-      assertThatThrownBy(
-              () ->
-                  rights.require(
-                      PermissionChecker.Use.WRITE,
-                      alice,
-                      ByteString.copyFromUtf8("many/1"),
-                      ByteString.EMPTY))
+      assertThatThrownBy(() ->
+              rights.require(
+                  PermissionChecker.Use.WRITE,
+                  alice,
+                  ByteString.copyFromUtf8("many/1"),
+                  ByteString.EMPTY))
           .isInstanceOf(EtcdFailure.class);
     }
   }

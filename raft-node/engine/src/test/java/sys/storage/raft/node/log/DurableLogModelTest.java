@@ -127,12 +127,11 @@ final class DurableLogModelTest {
   }
 
   private static void tear(MemoryDisk disk, DurableLog log) throws IOException {
-    disk.setFault(
-        call -> {
-          if (call.name().equals("sync")) {
-            throw new MemoryDisk.Crash();
-          }
-        });
+    disk.setFault(call -> {
+      if (call.name().equals("sync")) {
+        throw new MemoryDisk.Crash();
+      }
+    });
     try {
       log.write(List.of(LogDriver.append(LogDriver.entries(log.lastIndex() + 1, 99, 2, 900))));
     } catch (MemoryDisk.Crash torn) {

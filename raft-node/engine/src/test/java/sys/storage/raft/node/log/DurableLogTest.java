@@ -165,12 +165,11 @@ final class DurableLogTest {
   void theOnlyCopyOfTheHardStateIsNotDeleted() throws IOException {
     DurableLog log = LogDriver.create(disk);
     log.write(List.of(append(entries(1, 3, 1, 6000)).with(hardState(3))));
-    disk.setFault(
-        call -> {
-          if (call.name().equals("write") && call.path().equals(segment(2))) {
-            throw new MemoryDisk.Crash();
-          }
-        });
+    disk.setFault(call -> {
+      if (call.name().equals("write") && call.path().equals(segment(2))) {
+        throw new MemoryDisk.Crash();
+      }
+    });
     assertThatThrownBy(() -> log.write(List.of(append(entries(2, 3, 1, 6000)))))
         .isInstanceOf(MemoryDisk.Crash.class);
     MemoryDisk after = disk.crash(NOTHING_UNSYNCED);
@@ -264,12 +263,11 @@ final class DurableLogTest {
       MemoryDisk faulty = new MemoryDisk();
       DurableLog log = LogDriver.create(faulty);
       int[] left = {failing};
-      faulty.setFault(
-          call -> {
-            if (left[0]-- == 0) {
-              throw new IOException("No space left on device");
-            }
-          });
+      faulty.setFault(call -> {
+        if (left[0]-- == 0) {
+          throw new IOException("No space left on device");
+        }
+      });
       long confirmed = 0;
       boolean failed = false;
       for (int i = 0; i < 15; i++) {
@@ -315,12 +313,11 @@ final class DurableLogTest {
   @Test
   void aFailureToPrepareASegmentIsNoFailureOfTheLog() throws IOException {
     DurableLog log = LogDriver.create(disk);
-    disk.setFault(
-        call -> {
-          if (call.path().endsWith("spare.tmp")) {
-            throw new IOException("No space left on device");
-          }
-        });
+    disk.setFault(call -> {
+      if (call.path().endsWith("spare.tmp")) {
+        throw new IOException("No space left on device");
+      }
+    });
     log.write(List.of(append(entries(1, 1, 1, 5000))));
     disk.setFault(call -> {});
     log.write(List.of(append(entries(2, 1, 1, 5000))));
@@ -336,22 +333,21 @@ final class DurableLogTest {
     var done = new AtomicLong();
     Thread reader =
         Thread.ofPlatform()
-            .start(
-                () -> {
-                  while (durable.get() < 2000) {
-                    long to = durable.get();
-                    long from = Math.max(compacted.get() + 1, to - 20);
-                    try {
-                      assertThat(log.read(from, to, Long.MAX_VALUE))
-                          .hasSize((int) (to - from + 1))
-                          .allMatch(
-                              entry -> entry.equals(entries(entry.index(), 1, 1, 200).getFirst()));
-                    } catch (IllegalArgumentException gone) {
-                      assertThat(compacted.get()).isGreaterThanOrEqualTo(from);
-                    }
-                  }
-                  done.set(1);
-                });
+            .start(() -> {
+              while (durable.get() < 2000) {
+                long to = durable.get();
+                long from = Math.max(compacted.get() + 1, to - 20);
+                try {
+                  assertThat(log.read(from, to, Long.MAX_VALUE))
+                      .hasSize((int) (to - from + 1))
+                      .allMatch(
+                          entry -> entry.equals(entries(entry.index(), 1, 1, 200).getFirst()));
+                } catch (IllegalArgumentException gone) {
+                  assertThat(compacted.get()).isGreaterThanOrEqualTo(from);
+                }
+              }
+              done.set(1);
+            });
     for (int i = 2; i <= 2000; i++) {
       log.write(List.of(append(entries(i, 1, 1, 200))));
       durable.set(i);
@@ -403,17 +399,16 @@ final class DurableLogTest {
     var written = new AtomicLong();
     Thread writer =
         Thread.ofPlatform()
-            .start(
-                () -> {
-                  try {
-                    for (int i = 1; i <= 40; i++) {
-                      log.write(List.of(append(entries(i, 1, 1, 900))));
-                      written.set(i);
-                    }
-                  } catch (IOException failure) {
-                    written.set(-1);
-                  }
-                });
+            .start(() -> {
+              try {
+                for (int i = 1; i <= 40; i++) {
+                  log.write(List.of(append(entries(i, 1, 1, 900))));
+                  written.set(i);
+                }
+              } catch (IOException failure) {
+                written.set(-1);
+              }
+            });
     await().until(() -> writer.getState() == Thread.State.TIMED_WAITING);
     assertThat(written.get()).isBetween(1L, 20L);
     DurableLog after = LogDriver.open(disk.crash(NOTHING_UNSYNCED));

@@ -116,12 +116,11 @@ final class LogRecoveryTest {
   void aSegmentThatARestartFindsHasADurableName() throws IOException {
     MemoryDisk disk = new MemoryDisk();
     DurableLog log = LogDriver.create(disk);
-    disk.setFault(
-        call -> {
-          if (call.name().equals("syncDirectory")) {
-            throw new MemoryDisk.Crash();
-          }
-        });
+    disk.setFault(call -> {
+      if (call.name().equals("syncDirectory")) {
+        throw new MemoryDisk.Crash();
+      }
+    });
     assertThatThrownBy(
             () -> {
               for (int index = 1; index <= 100; index++) {
@@ -203,12 +202,11 @@ final class LogRecoveryTest {
     MemoryDisk disk = new MemoryDisk();
     DurableLog log = LogDriver.create(disk);
     log.write(List.of(append(entries(1, 1, 1, 6000))));
-    disk.setFault(
-        call -> {
-          if (call.name().equals("write") && call.path().equals(segment(2))) {
-            throw new MemoryDisk.Crash();
-          }
-        });
+    disk.setFault(call -> {
+      if (call.name().equals("write") && call.path().equals(segment(2))) {
+        throw new MemoryDisk.Crash();
+      }
+    });
     assertThatThrownBy(() -> log.write(List.of(append(entries(2, 1, 1, 6000)))))
         .isInstanceOf(MemoryDisk.Crash.class);
     MemoryDisk after = disk.crash(NOTHING_UNSYNCED);
@@ -306,14 +304,9 @@ final class LogRecoveryTest {
   void aSegmentOfAnotherMemberIsNotTaken() throws IOException {
     MemoryDisk disk = new MemoryDisk();
     LogDriver.create(disk).write(List.of(append(entries(1, 1, 1, 10))));
-    assertThatThrownBy(
-            () ->
-                DurableLog.open(
-                    disk,
-                    LogDriver.DIRECTORY,
-                    new UUID(5, 5),
-                    LogDriver.SEGMENT_BYTES,
-                    Runnable::run))
+    assertThatThrownBy(() ->
+            DurableLog.open(
+                disk, LogDriver.DIRECTORY, new UUID(5, 5), LogDriver.SEGMENT_BYTES, Runnable::run))
         .isInstanceOf(CorruptionException.class);
   }
 
@@ -340,11 +333,10 @@ final class LogRecoveryTest {
   }
 
   private static void stopBeforeSync(MemoryDisk disk) {
-    disk.setFault(
-        call -> {
-          if (call.name().equals("sync")) {
-            throw new MemoryDisk.Crash();
-          }
-        });
+    disk.setFault(call -> {
+      if (call.name().equals("sync")) {
+        throw new MemoryDisk.Crash();
+      }
+    });
   }
 }

@@ -23,12 +23,11 @@ class SegmentPreallocatorTest {
   private SegmentPreallocator failing(int writes, String message) {
     disk.createDirectories(DIRECTORY);
     var left = new AtomicInteger(writes);
-    disk.setFault(
-        call -> {
-          if (call.name().equals("write") && left.getAndDecrement() > 0) {
-            throw new IOException(message);
-          }
-        });
+    disk.setFault(call -> {
+      if (call.name().equals("write") && left.getAndDecrement() > 0) {
+        throw new IOException(message);
+      }
+    });
     return new SegmentPreallocator(disk, DIRECTORY, SEGMENT_BYTES, Runnable::run);
   }
 

@@ -138,15 +138,14 @@ class MailboxTest {
     narrow.putMessage(message);
     Thread taker =
         Thread.ofPlatform()
-            .start(
-                () -> {
-                  try {
-                    woken.await();
-                    narrow.take(0);
-                  } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                  }
-                });
+            .start(() -> {
+              try {
+                woken.await();
+                narrow.take(0);
+              } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+              }
+            });
     narrow.putMessage(message);
     taker.join();
     assertThat(narrow.take(0).events()).containsExactly(message);

@@ -26,11 +26,10 @@ class PendingRequestsTest {
     var _ =
         command
             .answer()
-            .thenAccept(
-                _ -> {
-                  told.add("answer " + index);
-                  assertThat(pending.afterAnswers(() -> told.add("after " + index))).isTrue();
-                });
+            .thenAccept(_ -> {
+              told.add("answer " + index);
+              assertThat(pending.afterAnswers(() -> told.add("after " + index))).isTrue();
+            });
   }
 
   /** A stream that sent the first answer alone would get the next write alone. */
@@ -79,13 +78,12 @@ class PendingRequestsTest {
 
     pending.executed(List.of(new ApplyResult(5, executedTerm, new byte[0])));
 
-    byTerm.forEach(
-        (term, outcome) ->
-            assertThat(outcome.resultNow())
-                .isInstanceOf(
-                    term == executedTerm
-                        ? ProposalResult.Applied.class
-                        : ProposalResult.Superseded.class));
+    byTerm.forEach((term, outcome) ->
+        assertThat(outcome.resultNow())
+            .isInstanceOf(
+                term == executedTerm
+                    ? ProposalResult.Applied.class
+                    : ProposalResult.Superseded.class));
     assertThat(pending.size()).isZero();
   }
 

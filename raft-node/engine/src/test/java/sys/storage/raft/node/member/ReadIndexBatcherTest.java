@@ -14,12 +14,11 @@ class ReadIndexBatcherTest {
   private final List<CompletableFuture<Reply>> begun = new ArrayList<>();
   private final List<Runnable> releases = new ArrayList<>();
   private final ReadIndexBatcher<Reply> rounds =
-      new ReadIndexBatcher<>(
-          letNextBegin -> {
-            releases.add(letNextBegin);
-            begun.add(new CompletableFuture<>());
-            return begun.getLast();
-          });
+      new ReadIndexBatcher<>(letNextBegin -> {
+        releases.add(letNextBegin);
+        begun.add(new CompletableFuture<>());
+        return begun.getLast();
+      });
 
   @Test
   void readsThatComeDuringARoundShareTheNextOne() {
@@ -78,10 +77,9 @@ class ReadIndexBatcherTest {
   @Test
   void aRoundStartsEvenIfItsStarterHasShutDown() {
     var _ =
-        rounds.join(
-            _ -> {
-              throw new RejectedExecutionException();
-            });
+        rounds.join(_ -> {
+          throw new RejectedExecutionException();
+        });
     assertThat(begun).hasSize(1);
   }
 

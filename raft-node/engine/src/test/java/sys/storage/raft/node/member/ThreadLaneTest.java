@@ -158,11 +158,10 @@ class ThreadLaneTest {
     lane.begin(items);
 
     await("a round of the helper")
-        .until(
-            () -> {
-              items.queue.add(1);
-              return added.get();
-            });
+        .until(() -> {
+          items.queue.add(1);
+          return added.get();
+        });
 
     assertThat(doers.take().getName()).isEqualTo("tested");
   }
@@ -175,12 +174,11 @@ class ThreadLaneTest {
     var doneMeanwhile = new AtomicInteger();
     var helped = false;
     for (int tries = 0; !helped && tries < ITEMS; tries++) {
-      ThreadLane.helpAfter(
-          () -> {
-            queue.add(1);
-            queue.add(2);
-            doneMeanwhile.set(doers.size());
-          });
+      ThreadLane.helpAfter(() -> {
+        queue.add(1);
+        queue.add(2);
+        doneMeanwhile.set(doers.size());
+      });
       Set<Thread> both = Set.copyOf(List.of(doers.take(), doers.take()));
       helped = both.equals(Set.of(Thread.currentThread()));
     }
@@ -233,12 +231,11 @@ class ThreadLaneTest {
             });
     for (int i = 0; i < BRINGERS; i++) {
       Thread.ofPlatform()
-          .start(
-              () -> {
-                for (int item = 0; item < ITEMS; item++) {
-                  first.add(item);
-                }
-              });
+          .start(() -> {
+            for (int item = 0; item < ITEMS; item++) {
+              first.add(item);
+            }
+          });
     }
     done.await();
     assertThat(together).hasValue(0);

@@ -112,14 +112,13 @@ class MemoryPoolTest {
 
   @Test
   void aFailedReadTakesNothing() {
-    assertThatThrownBy(
-            () ->
-                pool.newReservation()
-                    .read(
-                        () -> {
-                          throw new IllegalStateException("no");
-                        },
-                        _ -> 100))
+    assertThatThrownBy(() ->
+            pool.newReservation()
+                .read(
+                    () -> {
+                      throw new IllegalStateException("no");
+                    },
+                    _ -> 100))
         .hasMessage("no");
     assertThat(pool.usage().usedBytes()).isZero();
   }

@@ -51,12 +51,11 @@ final class SnapshotStoreTest {
   @Test
   void aSnapshotThatARestartFindsHasADurableName() throws IOException {
     SnapshotStore store = open();
-    disk.setFault(
-        call -> {
-          if (call.name().equals("syncDirectory")) {
-            throw new MemoryDisk.Crash();
-          }
-        });
+    disk.setFault(call -> {
+      if (call.name().equals("syncDirectory")) {
+        throw new MemoryDisk.Crash();
+      }
+    });
     assertThatThrownBy(() -> store.save(metadata(1), body -> body.writeInt(7)))
         .isInstanceOf(MemoryDisk.Crash.class);
     disk.setFault(call -> {});
@@ -128,12 +127,11 @@ final class SnapshotStoreTest {
   @Test
   void aFailedSaveLeavesNothingBehind() throws IOException {
     SnapshotStore store = open();
-    disk.setFault(
-        call -> {
-          if (call.name().equals("sync")) {
-            throw new IOException("No space left on device");
-          }
-        });
+    disk.setFault(call -> {
+      if (call.name().equals("sync")) {
+        throw new IOException("No space left on device");
+      }
+    });
     assertThatThrownBy(() -> store.save(metadata(1), body -> body.writeInt(1)))
         .hasMessage("No space left on device");
     disk.setFault(call -> {});

@@ -138,11 +138,10 @@ final class KeyValueStateConcurrencyTest {
       var written = new PipedOutputStream();
       var read = new PipedInputStream(written);
       Future<?> restored =
-          restorer.submit(
-              () -> {
-                state.restore(new SnapshotInput(metadata, new DataInputStream(read)));
-                return true;
-              });
+          restorer.submit(() -> {
+            state.restore(new SnapshotInput(metadata, new DataInputStream(read)));
+            return true;
+          });
       written.write(body, 0, 1);
       await().until(() -> read.available() == 0);
       try {
@@ -181,11 +180,10 @@ final class KeyValueStateConcurrencyTest {
       var snapshot =
           new SnapshotInput(metadata, new DataInputStream(new PipedInputStream(written)));
       Future<?> restored =
-          restorer.submit(
-              () -> {
-                target.state.restore(snapshot);
-                return true;
-              });
+          restorer.submit(() -> {
+            target.state.restore(snapshot);
+            return true;
+          });
       var size = new FutureTask<>(() -> target.state.read(target.state::size));
       var index = new FutureTask<>(() -> target.state.get(Key.of("k")).appliedIndex());
       try (written) {

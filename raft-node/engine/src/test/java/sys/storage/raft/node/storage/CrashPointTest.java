@@ -63,11 +63,10 @@ final class CrashPointTest {
     var disk = new MemoryDisk();
     var ledger = new Ledger();
     var deeds = new Deeds(seed);
-    disk.setFault(
-        call -> {
-          points.merge(call.name(), 1, Integer::sum);
-          crash(disk, ledger, "history %d before %s".formatted(seed, call));
-        });
+    disk.setFault(call -> {
+      points.merge(call.name(), 1, Integer::sum);
+      crash(disk, ledger, "history %d before %s".formatted(seed, call));
+    });
     StorageDriver process = StorageDriver.start(disk, ledger);
     for (int i = 0; i < DEEDS; i++) {
       process.perform(deeds.next(ledger));
@@ -118,12 +117,11 @@ final class CrashPointTest {
     restart(idle, ledger.copy(), After.CRASH_OF_NEXT_PROCESS, where + ", power lost when idle");
     var deeds = new Deeds(random.nextLong());
     int[] callsLeft = {random.nextInt(12)};
-    disk.setFault(
-        call -> {
-          if (callsLeft[0]-- <= 0) {
-            throw new MemoryDisk.Crash();
-          }
-        });
+    disk.setFault(call -> {
+      if (callsLeft[0]-- <= 0) {
+        throw new MemoryDisk.Crash();
+      }
+    });
     try {
       for (int i = 0; i < 4; i++) {
         process.perform(deeds.next(ledger));

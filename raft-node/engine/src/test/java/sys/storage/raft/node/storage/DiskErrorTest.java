@@ -229,12 +229,11 @@ final class DiskErrorTest {
     for (int i = random.nextInt(6); i >= 0; i--) {
       process.perform(deeds.next(ledger));
     }
-    disk.setFault(
-        call -> {
-          if (call.name().equals("sync")) {
-            throw new MemoryDisk.Crash();
-          }
-        });
+    disk.setFault(call -> {
+      if (call.name().equals("sync")) {
+        throw new MemoryDisk.Crash();
+      }
+    });
     assertThatThrownBy(() -> process.perform(deeds.next(Deeds.Kind.MANY, ledger)))
         .isInstanceOf(MemoryDisk.Crash.class);
     return PowerLoss.any(disk, random);
@@ -242,12 +241,11 @@ final class DiskErrorTest {
 
   private static boolean failsToStart(MemoryDisk disk, Ledger ledger, int failing) {
     int[] left = {failing};
-    disk.setFault(
-        call -> {
-          if (left[0]-- == 0) {
-            throw new IOException("Input/output error");
-          }
-        });
+    disk.setFault(call -> {
+      if (left[0]-- == 0) {
+        throw new IOException("Input/output error");
+      }
+    });
     try {
       StorageDriver.start(disk, ledger);
       return false;

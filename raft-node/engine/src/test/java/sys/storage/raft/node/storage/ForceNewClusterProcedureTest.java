@@ -150,12 +150,11 @@ class ForceNewClusterProcedureTest {
     var random = new Random(1);
     var found = new TreeSet<UUID>();
     var points = new AtomicInteger();
-    disk.setFault(
-        _ -> {
-          points.incrementAndGet();
-          found.add(check(disk.fork(), withSnapshot));
-          PowerLoss.forEach(disk, random, after -> found.add(check(after, withSnapshot)));
-        });
+    disk.setFault(_ -> {
+      points.incrementAndGet();
+      found.add(check(disk.fork(), withSnapshot));
+      PowerLoss.forEach(disk, random, after -> found.add(check(after, withSnapshot)));
+    });
     decide(disk);
     carryOut(disk);
     assertThat(check(disk.fork(), withSnapshot)).isEqualTo(NEW);

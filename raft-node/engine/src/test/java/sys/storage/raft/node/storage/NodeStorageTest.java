@@ -245,13 +245,12 @@ final class NodeStorageTest {
     NodeStorage storage = format(disk);
     storage.write(List.of(append(1, 1, 5)));
     int[] written = {0};
-    disk.setFault(
-        call -> {
-          if (call.toString().equals("syncDirectory snapshots")) {
-            written[0]++;
-            storage.write(List.of(append(6, 1, 1)));
-          }
-        });
+    disk.setFault(call -> {
+      if (call.toString().equals("syncDirectory snapshots")) {
+        written[0]++;
+        storage.write(List.of(append(6, 1, 1)));
+      }
+    });
     storage.save(metadata(5, 1), body -> body.write(1));
     assertThat(written).containsExactly(1);
   }
@@ -261,12 +260,11 @@ final class NodeStorageTest {
     MemoryDisk disk = new MemoryDisk();
     NodeStorage storage = format(disk);
     storage.write(List.of(append(1, 1, 5)));
-    disk.setFault(
-        call -> {
-          if (call.toString().equals("syncDirectory snapshots")) {
-            throw new IOException("Input/output error");
-          }
-        });
+    disk.setFault(call -> {
+      if (call.toString().equals("syncDirectory snapshots")) {
+        throw new IOException("Input/output error");
+      }
+    });
     assertThatThrownBy(() -> storage.save(metadata(5, 1), body -> body.write(1)))
         .hasMessage("Input/output error");
     disk.setFault(call -> {});

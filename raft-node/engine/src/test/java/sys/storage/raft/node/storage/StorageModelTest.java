@@ -76,11 +76,10 @@ final class StorageModelTest {
 
   private static void stopAfter(MemoryDisk disk, int calls) {
     int[] left = {calls};
-    disk.setFault(
-        call -> {
-          if (left[0]-- <= 0) {
-            throw new MemoryDisk.Crash();
-          }
-        });
+    disk.setFault(call -> {
+      if (left[0]-- <= 0) {
+        throw new MemoryDisk.Crash();
+      }
+    });
   }
 }

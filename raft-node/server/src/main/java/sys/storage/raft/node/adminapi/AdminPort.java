@@ -56,9 +56,8 @@ public final class AdminPort implements Drainable, AutoCloseable {
                   .addTo(config.routes);
               new UserRoutes(administration.maintenance().access(), context).addTo(config.routes);
               faults.addTo(config.routes);
-              reports.forEach(
-                  (path, report) ->
-                      config.routes.get(path, ctx -> AdminJsonCodec.write(ctx, report.get())));
+              reports.forEach((path, report) ->
+                  config.routes.get(path, ctx -> AdminJsonCodec.write(ctx, report.get())));
             });
   }
 

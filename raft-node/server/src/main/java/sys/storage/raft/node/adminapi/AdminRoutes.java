@@ -158,9 +158,8 @@ final class AdminRoutes {
 
   private RaftMember member() {
     return node.member()
-        .orElseThrow(
-            () ->
-                ProblemException.conflict(
-                    Problem.BLANK_NODE, node.self().name() + " is blank: it has no state"));
+        .orElseThrow(() ->
+            ProblemException.conflict(
+                Problem.BLANK_NODE, node.self().name() + " is blank: it has no state"));
   }
 }

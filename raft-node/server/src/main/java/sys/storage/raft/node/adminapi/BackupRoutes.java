@@ -63,10 +63,9 @@ public final class BackupRoutes {
   private void offer(Context ctx) throws IOException, InterruptedException {
     RaftMember member =
         node.member()
-            .orElseThrow(
-                () ->
-                    ProblemException.conflict(
-                        Problem.BLANK_NODE, node.self().name() + " is blank: it has no state"));
+            .orElseThrow(() ->
+                ProblemException.conflict(
+                    Problem.BLANK_NODE, node.self().name() + " is blank: it has no state"));
     int rate = rate(ctx);
     try {
       ExportedSnapshot snapshot =

@@ -87,12 +87,11 @@ public final class FaultRoutes {
       }
       call.handle(
           ctx,
-          injection.orElseThrow(
-              () ->
-                  ProblemException.forbidden(
-                      Problem.FORBIDDEN,
-                      "fault injection is disabled on this member. "
-                          + Remedy.SET_VARIABLE.text("RAFT_FAULT_INJECTION=true"))));
+          injection.orElseThrow(() ->
+              ProblemException.forbidden(
+                  Problem.FORBIDDEN,
+                  "fault injection is disabled on this member. "
+                      + Remedy.SET_VARIABLE.text("RAFT_FAULT_INJECTION=true"))));
     };
   }
 

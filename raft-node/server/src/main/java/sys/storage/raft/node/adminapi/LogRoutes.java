@@ -44,10 +44,9 @@ public final class LogRoutes {
     long after = AdminParameters.number(ctx, "after");
     RaftMember member =
         node.member()
-            .orElseThrow(
-                () ->
-                    ProblemException.conflict(
-                        Problem.BLANK_NODE, node.self().name() + " is blank: it has no log"));
+            .orElseThrow(() ->
+                ProblemException.conflict(
+                    Problem.BLANK_NODE, node.self().name() + " is blank: it has no log"));
     progress(ctx).ifPresent(source::reported);
     Optional<LogMark> expected =
         number(ctx, "term")
@@ -74,15 +73,14 @@ public final class LogRoutes {
     }
     return number(ctx, "archivedUntil")
         .filter(until -> until > 0)
-        .map(
-            until -> {
-              long delay =
-                  number(ctx, "delayMillis").orElseGet(() -> System.currentTimeMillis() - until);
-              return new ArchiverProgress(
-                  archiver,
-                  Instant.ofEpochMilli(until),
-                  Duration.ofMillis(Math.clamp(delay, 0, Long.MAX_VALUE / 2)));
-            });
+        .map(until -> {
+          long delay =
+              number(ctx, "delayMillis").orElseGet(() -> System.currentTimeMillis() - until);
+          return new ArchiverProgress(
+              archiver,
+              Instant.ofEpochMilli(until),
+              Duration.ofMillis(Math.clamp(delay, 0, Long.MAX_VALUE / 2)));
+        });
   }
 
   private static Optional<Long> number(Context ctx, String name) {

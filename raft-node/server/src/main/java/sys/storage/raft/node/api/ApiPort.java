@@ -115,12 +115,11 @@ public final class ApiPort implements Drainable, AutoCloseable {
             context.tls().map(it -> new PortTls(it, CallerKind.CLIENTS)),
             Optional.of(fastPath),
             config -> {
-              config.routes.before(
-                  ctx -> {
-                    if (!HttpRoute.has(ctx.path(), HttpRoute.Trait.WITHOUT_USER)) {
-                      gate.pass();
-                    }
-                  });
+              config.routes.before(ctx -> {
+                if (!HttpRoute.has(ctx.path(), HttpRoute.Trait.WITHOUT_USER)) {
+                  gate.pass();
+                }
+              });
               users.addTo(config.routes);
               new KvRoutes(router).addTo(config.routes);
               new KvListAndBatchRoutes(router).addTo(config.routes);
@@ -139,10 +138,8 @@ public final class ApiPort implements Drainable, AutoCloseable {
   private static void metrics(JavalinConfig config, NodeMetrics metrics) {
     config.routes.get(
         HttpRoute.METRICS.path(), ctx -> ctx.contentType(PROMETHEUS_TEXT).result(metrics.scrape()));
-    config.requestLogger.http(
-        (ctx, millis) ->
-            metrics.request(
-                nameForMetrics(ctx.method()), ctx.statusCode(), Math.round(millis * 1e6)));
+    config.requestLogger.http((ctx, millis) ->
+        metrics.request(nameForMetrics(ctx.method()), ctx.statusCode(), Math.round(millis * 1e6)));
   }
 
   /**

@@ -111,10 +111,9 @@ final class HealthRoutes {
     return node.view()
         .map(member -> member.load().loopSilenceNanos())
         .filter(silence -> silence > STUCK_NANOS)
-        .map(
-            silence ->
-                "the event loop has made no progress for %d ms"
-                    .formatted(TimeUnit.NANOSECONDS.toMillis(silence)));
+        .map(silence ->
+            "the event loop has made no progress for %d ms"
+                .formatted(TimeUnit.NANOSECONDS.toMillis(silence)));
   }
 
   /**

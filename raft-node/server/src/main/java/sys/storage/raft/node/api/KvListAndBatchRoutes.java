@@ -147,13 +147,12 @@ final class KvListAndBatchRoutes {
     }
     part.ifRevision()
         .filter(revision -> revision < 0)
-        .ifPresent(
-            revision -> {
-              throw ProblemException.badRequest(
-                  ("'ifRevision' is %d, but must be 0 or greater; 0 means that the key does not"
-                          + " exist (key '%s')")
-                      .formatted(revision, key));
-            });
+        .ifPresent(revision -> {
+          throw ProblemException.badRequest(
+              ("'ifRevision' is %d, but must be 0 or greater; 0 means that the key does not"
+                      + " exist (key '%s')")
+                  .formatted(revision, key));
+        });
     if (part.action().equals(BatchOperation.CHECK) && !absent && part.ifRevision().isEmpty()) {
       throw ProblemException.badRequest(
           "the 'check' action for key '%s' has no condition: set 'ifRevision' or 'ifAbsent'"

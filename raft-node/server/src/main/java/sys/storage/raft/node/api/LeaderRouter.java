@@ -287,17 +287,16 @@ final class LeaderRouter {
   /** Returns the local member, even if it has been removed. */
   MemberView present() {
     return node.view()
-        .orElseThrow(
-            () ->
-                ProblemException.retryLater(
-                    Problem.BLANK_NODE,
-                    "Blank node",
-                    node.inactive()
-                        .map(data -> data.text(node.self()))
-                        .orElse(
-                            node.self().name()
-                                + " belongs to no cluster yet: send the request to a current"
-                                + " member")));
+        .orElseThrow(() ->
+            ProblemException.retryLater(
+                Problem.BLANK_NODE,
+                "Blank node",
+                node.inactive()
+                    .map(data -> data.text(node.self()))
+                    .orElse(
+                        node.self().name()
+                            + " belongs to no cluster yet: send the request to a current"
+                            + " member")));
   }
 
   private ProblemException unreachable(MemberId leader) {
@@ -310,9 +309,8 @@ final class LeaderRouter {
     String name = node.self().name();
     return leader
         .map(uri -> ProblemException.notLeader(name + " is not the leader: ask " + uri, "" + uri))
-        .orElseGet(
-            () ->
-                ProblemException.noLeader(
-                    name + " has no known leader: an election may be in progress"));
+        .orElseGet(() ->
+            ProblemException.noLeader(
+                name + " has no known leader: an election may be in progress"));
   }
 }

@@ -74,13 +74,12 @@ record Preconditions(Optional<Tags> match, Optional<Tags> noneMatch) {
         throw malformed(header, text);
       }
       revision(element)
-          .ifPresent(
-              revision -> {
-                revisions.add(revision);
-                if (element.group(1) == null) {
-                  strong.add(revision);
-                }
-              });
+          .ifPresent(revision -> {
+            revisions.add(revision);
+            if (element.group(1) == null) {
+              strong.add(revision);
+            }
+          });
       at = separator.end();
     }
     return new Tags(false, revisions, strong);

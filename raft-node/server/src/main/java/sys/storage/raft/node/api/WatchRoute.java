@@ -138,10 +138,9 @@ final class WatchRoute {
   private static OptionalLong from(Context ctx) {
     return RequestParser.header(ctx, "Last-Event-ID")
         .map(id -> behind(RequestParser.number("Last-Event-ID", id)))
-        .or(
-            () ->
-                RequestParser.parameter(ctx, "from")
-                    .map(text -> Math.max(1, RequestParser.number("from", text))))
+        .or(() ->
+            RequestParser.parameter(ctx, "from")
+                .map(text -> Math.max(1, RequestParser.number("from", text))))
         .map(OptionalLong::of)
         .orElse(OptionalLong.empty());
   }

@@ -78,9 +78,8 @@ final class DifferencePrinter implements Comparison.Listener {
 
   /** Prints the counts by kind and by prefix. */
   void summarize(boolean mayOverwrite) throws IOException {
-    counts.forEach(
-        (difference, count) ->
-            listing.note("%s: %d.".formatted(meaning(difference, mayOverwrite), count)));
+    counts.forEach((difference, count) ->
+        listing.note("%s: %d.".formatted(meaning(difference, mayOverwrite), count)));
     if (!groups.isEmpty()) {
       listing.note("%10s  %s".formatted("WRITES", "PREFIX"));
     }

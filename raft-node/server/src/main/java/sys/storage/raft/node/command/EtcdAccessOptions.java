@@ -159,16 +159,14 @@ final class EtcdAccessOptions {
 
   private static String askForPassword() {
     return Optional.ofNullable(System.getenv(PASSWORD_VARIABLE))
-        .or(
-            () ->
-                Optional.ofNullable(System.console())
-                    .filter(Console::isTerminal)
-                    .map(it -> it.readPassword("Password: "))
-                    .map(String::new))
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "--user needs a password: pass --password-file, or set " + PASSWORD_VARIABLE));
+        .or(() ->
+            Optional.ofNullable(System.console())
+                .filter(Console::isTerminal)
+                .map(it -> it.readPassword("Password: "))
+                .map(String::new))
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "--user needs a password: pass --password-file, or set " + PASSWORD_VARIABLE));
   }
 
   /**

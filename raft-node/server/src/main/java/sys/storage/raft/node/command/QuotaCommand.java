@@ -93,11 +93,10 @@ final class QuotaCommand extends InspectionCommand {
 
   private static long parseSize(String text) {
     return QuotaSizes.parse(text)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "--bytes: '%s' is no size such as 100Mi or 2G; for no limit, leave the flag out"
-                        .formatted(text)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "--bytes: '%s' is no size such as 100Mi or 2G; for no limit, leave the flag out"
+                    .formatted(text)));
   }
 
   private void apply(SetQuotaRequest change, StoreCalls store, Listing listing)
@@ -114,11 +113,10 @@ final class QuotaCommand extends InspectionCommand {
     old.filter(_ -> !remove).flatMap(it -> dropped(it, change)).ifPresent(listing::note);
     old.map(QuotaStatus::user)
         .filter(user -> !user.isEmpty())
-        .ifPresent(
-            user ->
-                listing.note(
-                    "This quota comes from the RaftUser %s. Edit that resource, or the operator will undo the change."
-                        .formatted(user)));
+        .ifPresent(user ->
+            listing.note(
+                "This quota comes from the RaftUser %s. Edit that resource, or the operator will undo the change."
+                    .formatted(user)));
   }
 
   private static Optional<String> dropped(QuotaStatus old, SetQuotaRequest change) {

@@ -41,9 +41,7 @@ public final class RecoverCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    return connection.run(
-        (members, progress, timeout) ->
-            new MajorityRecovery(connection.names(), members::apply, progress)
-                .run(survivor, timeout));
+    return connection.run((members, progress, timeout) ->
+        new MajorityRecovery(connection.names(), members::apply, progress).run(survivor, timeout));
   }
 }

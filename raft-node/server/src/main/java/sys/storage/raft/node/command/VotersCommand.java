@@ -51,10 +51,9 @@ public final class VotersCommand implements Callable<Integer> {
             connection.names(),
             create ? Optional.of(UUID.randomUUID()) : Optional.empty(),
             allowRemoval);
-    return connection.run(
-        (members, progress, timeout) -> {
-          new VoterChange(goal, members::apply, progress).run(timeout);
-          progress.accept("the voters are " + String.join(", ", goal.voters()));
-        });
+    return connection.run((members, progress, timeout) -> {
+      new VoterChange(goal, members::apply, progress).run(timeout);
+      progress.accept("the voters are " + String.join(", ", goal.voters()));
+    });
   }
 }

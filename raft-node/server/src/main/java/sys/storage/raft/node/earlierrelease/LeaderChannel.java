@@ -90,12 +90,11 @@ final class LeaderChannel implements AutoCloseable {
     Executor inContext = Context.current().fixedContextExecutor(Thread::startVirtualThread);
     return CompletableFuture.supplyAsync(() -> tls.get().toward(leader), inContext)
         .thenComposeAsync(spoken -> send(method, request, spoken, headers), inContext)
-        .whenComplete(
-            (_, failure) -> {
-              if (failure != null) {
-                tls.get().failed(leader);
-              }
-            });
+        .whenComplete((_, failure) -> {
+          if (failure != null) {
+            tls.get().failed(leader);
+          }
+        });
   }
 
   /** The size of a read is unknown in advance, so no memory can be reserved for a large one. */
@@ -173,11 +172,10 @@ final class LeaderChannel implements AutoCloseable {
     CompletableFuture<Boolean> ended = answer.handle((_, _) -> true);
     timeout.accept(ended);
     var _ =
-        ended.exceptionally(
-            _ -> {
-              action.run();
-              return false;
-            });
+        ended.exceptionally(_ -> {
+          action.run();
+          return false;
+        });
   }
 
   /**

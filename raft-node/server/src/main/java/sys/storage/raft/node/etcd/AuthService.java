@@ -146,12 +146,11 @@ final class AuthService extends AuthGrpc.AuthImplBase {
           pending
               .start()
               .thenAcceptAsync(then, BlockingCallRunner.threads())
-              .whenComplete(
-                  (_, failure) -> {
-                    if (failure != null) {
-                      out.onError(EtcdErrors.of(failure));
-                    }
-                  });
+              .whenComplete((_, failure) -> {
+                if (failure != null) {
+                  out.onError(EtcdErrors.of(failure));
+                }
+              });
     } catch (EtcdFailure refused) {
       out.onError(EtcdErrors.of(refused));
     }
@@ -318,14 +317,13 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     ApiCall call = ApiCall.current();
     return passwords
         .check(accounts, request)
-        .thenApply(
-            user -> {
-              CallerAuthenticator.claimAfterLogin(call, accounts, user);
-              return AuthenticateResponse.newBuilder()
-                  .setHeader(ResponseHeaders.of(member))
-                  .setToken(authenticator.token(accounts, user))
-                  .build();
-            });
+        .thenApply(user -> {
+          CallerAuthenticator.claimAfterLogin(call, accounts, user);
+          return AuthenticateResponse.newBuilder()
+              .setHeader(ResponseHeaders.of(member))
+              .setToken(authenticator.token(accounts, user))
+              .build();
+        });
   }
 
   @Override

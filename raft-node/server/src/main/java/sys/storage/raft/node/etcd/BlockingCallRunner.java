@@ -34,16 +34,15 @@ final class BlockingCallRunner {
     // Set an empty cancel handler, because without one gRPC throws an exception when a response is
     // sent to a client that has disconnected.
     out.setOnCancelHandler(() -> {});
-    detach(
-        () -> {
-          try {
-            work.run();
-          } catch (RuntimeException e) {
-            if (!out.isCancelled()) {
-              out.onError(EtcdErrors.of(e));
-            }
-          }
-        });
+    detach(() -> {
+      try {
+        work.run();
+      } catch (RuntimeException e) {
+        if (!out.isCancelled()) {
+          out.onError(EtcdErrors.of(e));
+        }
+      }
+    });
   }
 
   /**

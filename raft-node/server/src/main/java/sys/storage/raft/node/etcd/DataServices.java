@@ -52,16 +52,15 @@ final class DataServices {
   /** Returns these services and the given ones, each behind the checks that every call passes. */
   List<ServerServiceDefinition> guardedWith(BindableService... others) {
     return Stream.concat(Stream.of(keys, leases, watches), Stream.of(others))
-        .map(
-            service ->
-                ServerInterceptors.intercept(
-                    service,
-                    new AuthorizationInterceptor(state, authenticator),
-                    authenticator,
-                    etcdTokens,
-                    new CallHeadersInterceptor(),
-                    leaderRequirement,
-                    new EtcdOnlyCalls(state))) // The last interceptor runs first.
+        .map(service ->
+            ServerInterceptors.intercept(
+                service,
+                new AuthorizationInterceptor(state, authenticator),
+                authenticator,
+                etcdTokens,
+                new CallHeadersInterceptor(),
+                leaderRequirement,
+                new EtcdOnlyCalls(state))) // The last interceptor runs first.
         .toList();
   }
 }

@@ -104,19 +104,17 @@ record EncodedResponse(ResponseHeader header, Payload body) {
     ApiCall call = ApiCall.current();
     var _ =
         answer
-            .thenAccept(
-                response -> {
-                  try (Payload whole = response.encoded()) {
-                    call.send(whole);
-                  }
-                })
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure == null) {
-                    out.onCompleted();
-                  } else {
-                    out.onError(EtcdErrors.of(failure));
-                  }
-                });
+            .thenAccept(response -> {
+              try (Payload whole = response.encoded()) {
+                call.send(whole);
+              }
+            })
+            .whenComplete((_, failure) -> {
+              if (failure == null) {
+                out.onCompleted();
+              } else {
+                out.onError(EtcdErrors.of(failure));
+              }
+            });
   }
 }

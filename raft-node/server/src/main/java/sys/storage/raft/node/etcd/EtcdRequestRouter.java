@@ -122,19 +122,18 @@ final class EtcdRequestRouter implements AutoCloseable {
 
   static <A> void respond(CompletableFuture<A> answer, StreamObserver<A> out) {
     var _ =
-        answer.whenComplete(
-            (found, failure) -> {
-              if (failure != null) {
-                out.onError(EtcdErrors.of(failure));
-                return;
-              }
-              try {
-                out.onNext(found);
-                out.onCompleted();
-              } catch (StatusRuntimeException _) {
-                // The client has disconnected.
-              }
-            });
+        answer.whenComplete((found, failure) -> {
+          if (failure != null) {
+            out.onError(EtcdErrors.of(failure));
+            return;
+          }
+          try {
+            out.onNext(found);
+            out.onCompleted();
+          } catch (StatusRuntimeException _) {
+            // The client has disconnected.
+          }
+        });
   }
 
   @Override

@@ -95,11 +95,8 @@ final class InspectionService extends InspectionGrpc.InspectionImplBase {
     return Optional.of(entry)
         .filter(it -> it.index() > 0)
         .flatMap(it -> log.has(it, current))
-        .map(
-            own ->
-                own
-                    ? LocateResponse.Recognition.OWN_HISTORY
-                    : LocateResponse.Recognition.OTHER_HISTORY)
+        .map(own ->
+            own ? LocateResponse.Recognition.OWN_HISTORY : LocateResponse.Recognition.OTHER_HISTORY)
         .orElse(LocateResponse.Recognition.UNKNOWN);
   }
 
@@ -140,11 +137,10 @@ final class InspectionService extends InspectionGrpc.InspectionImplBase {
             ChangesResponse.Builder page = Pages.changes(state, request, pin);
             Timeline times = timeline();
             page.getChangesBuilderList()
-                .forEach(
-                    change ->
-                        times
-                            .timeOf(EtcdRevisions.fromEtcd(change.getRevision()))
-                            .ifPresent(change::setTime));
+                .forEach(change ->
+                    times
+                        .timeOf(EtcdRevisions.fromEtcd(change.getRevision()))
+                        .ifPresent(change::setTime));
             page.getNextBuilder().setSeal(seal(page.getNext()));
             return page.build();
           }

@@ -40,16 +40,15 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
         renew.apply(LeaseKeepAliveRequest.newBuilder().setID(request.getID()).build());
     last =
         last.thenCompose(_ -> answer)
-            .handle(
-                (found, failure) -> {
-                  if (failure == null) {
-                    out.onNext(found);
-                    out.request(1);
-                    return true;
-                  }
-                  out.onError(EtcdErrors.of(failure));
-                  throw EtcdErrors.of(failure);
-                });
+            .handle((found, failure) -> {
+              if (failure == null) {
+                out.onNext(found);
+                out.request(1);
+                return true;
+              }
+              out.onError(EtcdErrors.of(failure));
+              throw EtcdErrors.of(failure);
+            });
   }
 
   @Override

@@ -179,11 +179,10 @@ final class KvService extends KVGrpc.KVImplBase {
         bytes -> memory.withRoomFor(bytes, submit);
     return cost.bytesAtOnce(state)
         .map(execute)
-        .orElseGet(
-            () ->
-                CompletableFuture.completedFuture(cost)
-                    .thenComposeAsync(
-                        it -> execute.apply(it.bytes(state)), BlockingCallRunner.threads()));
+        .orElseGet(() ->
+            CompletableFuture.completedFuture(cost)
+                .thenComposeAsync(
+                    it -> execute.apply(it.bytes(state)), BlockingCallRunner.threads()));
   }
 
   @Override

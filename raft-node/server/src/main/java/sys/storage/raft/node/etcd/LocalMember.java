@@ -29,12 +29,11 @@ final class LocalMember {
   MemberView present() {
     MemberView member =
         node.view()
-            .orElseThrow(
-                () ->
-                    EtcdErrors.notHere(
-                        node.inactive()
-                            .map(data -> "etcdserver: " + data.text(node.self()))
-                            .orElse("etcdserver: this node belongs to no cluster yet")));
+            .orElseThrow(() ->
+                EtcdErrors.notHere(
+                    node.inactive()
+                        .map(data -> "etcdserver: " + data.text(node.self()))
+                        .orElse("etcdserver: this node belongs to no cluster yet")));
     if (member.status().role() == Role.RETIRED) {
       throw EtcdErrors.notHere(
           "etcdserver: the member has been permanently removed from the cluster");

@@ -215,15 +215,12 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         store
             .local()
             .transferLeadership(target.get())
-            .thenApply(
-                done -> {
-                  if (!done) {
-                    throw badTarget();
-                  }
-                  return MoveLeaderResponse.newBuilder()
-                      .setHeader(ResponseHeaders.of(member))
-                      .build();
-                }),
+            .thenApply(done -> {
+              if (!done) {
+                throw badTarget();
+              }
+              return MoveLeaderResponse.newBuilder().setHeader(ResponseHeaders.of(member)).build();
+            }),
         out);
   }
 

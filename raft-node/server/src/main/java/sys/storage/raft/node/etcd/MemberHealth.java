@@ -72,10 +72,9 @@ final class MemberHealth implements HealthIndicators {
     try (var memory = new CallMemory(account, Holder.NOBODY)) {
       memory
           .addTo(Context.current())
-          .run(
-              () -> {
-                var _ = keys.range(ONE_KEY).orTimeout(READ_SECONDS, TimeUnit.SECONDS).join();
-              });
+          .run(() -> {
+            var _ = keys.range(ONE_KEY).orTimeout(READ_SECONDS, TimeUnit.SECONDS).join();
+          });
       return Optional.empty();
     } catch (CompletionException e) {
       Status status = EtcdErrors.of(e).getStatus();

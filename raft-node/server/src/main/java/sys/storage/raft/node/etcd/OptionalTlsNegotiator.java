@@ -66,10 +66,9 @@ final class OptionalTlsNegotiator {
   /** Returns the TLS session of a call's connection, or empty for plain text. */
   Optional<SSLSession> sessionOf(Attributes call) {
     return Optional.ofNullable(call.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR))
-        .flatMap(
-            client ->
-                Optional.ofNullable(call.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR))
-                    .map(server -> new AddressPair(client, server)))
+        .flatMap(client ->
+            Optional.ofNullable(call.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR))
+                .map(server -> new AddressPair(client, server)))
         .map(sessions::get);
   }
 
@@ -78,12 +77,11 @@ final class OptionalTlsNegotiator {
    * periodically, because the settings come from files that can change, and certificates expire.
    */
   void endForbidden() {
-    engines.forEach(
-        (connection, engine) -> {
-          if (engine.hasLapsed()) {
-            SlowClients.disconnect(connection);
-          }
-        });
+    engines.forEach((connection, engine) -> {
+      if (engine.hasLapsed()) {
+        SlowClients.disconnect(connection);
+      }
+    });
     if (node.isRequired()) {
       plain.forEach(SlowClients::disconnect);
     }
@@ -112,13 +110,12 @@ final class OptionalTlsNegotiator {
     var _ =
         handler
             .handshakeFuture()
-            .addListener(
-                done -> {
-                  if (done.isSuccess()) {
-                    sessions.put(ends, engine.getSession());
-                    var unused2 = connection.closeFuture().addListener(_ -> sessions.remove(ends));
-                  }
-                });
+            .addListener(done -> {
+              if (done.isSuccess()) {
+                sessions.put(ends, engine.getSession());
+                var unused2 = connection.closeFuture().addListener(_ -> sessions.remove(ends));
+              }
+            });
     return handler;
   }
 

@@ -22,10 +22,9 @@ interface Query<Q, A> {
     try {
       return atOnce(member, request)
           .map(CompletableFuture::completedFuture)
-          .orElseGet(
-              () ->
-                  CompletableFuture.supplyAsync(
-                      () -> at(member, request), BlockingCallRunner.threads()));
+          .orElseGet(() ->
+              CompletableFuture.supplyAsync(
+                  () -> at(member, request), BlockingCallRunner.threads()));
     } catch (StatusRuntimeException refused) {
       return CompletableFuture.failedFuture(refused);
     }

@@ -52,16 +52,15 @@ final class RangeDeleter {
     boolean forwarded = CallHeadersInterceptor.isForwarded();
     return command
         .apply(request)
-        .exceptionallyCompose(
-            failure -> {
-              if (request.getPrevKv() || !EtcdErrors.isFor(failure, Reason.TOO_MUCH_AT_ONCE)) {
-                return CompletableFuture.failedFuture(failure);
-              }
-              return forwarded
-                  ? CompletableFuture.failedFuture(
-                      ErrorTexts.forEarlierRelease(EtcdErrors.of(failure).getStatus()))
-                  : CompletableFuture.supplyAsync(() -> inParts(request), threads);
-            });
+        .exceptionallyCompose(failure -> {
+          if (request.getPrevKv() || !EtcdErrors.isFor(failure, Reason.TOO_MUCH_AT_ONCE)) {
+            return CompletableFuture.failedFuture(failure);
+          }
+          return forwarded
+              ? CompletableFuture.failedFuture(
+                  ErrorTexts.forEarlierRelease(EtcdErrors.of(failure).getStatus()))
+              : CompletableFuture.supplyAsync(() -> inParts(request), threads);
+        });
   }
 
   private EncodedResponse inParts(DeleteRangeRequest request) {

@@ -101,12 +101,11 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
   }
 
   void begin() {
-    out.setOnReadyHandler(
-        () -> {
-          if (working.get()) {
-            clientRead.release();
-          }
-        });
+    out.setOnReadyHandler(() -> {
+      if (working.get()) {
+        clientRead.release();
+      }
+    });
     out.setOnCancelHandler(this::end);
     call.batchResponses();
     out.disableAutoRequest();

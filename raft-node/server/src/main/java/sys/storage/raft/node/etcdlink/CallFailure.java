@@ -72,10 +72,8 @@ final class CallFailure extends IOException {
 
   private boolean isHandshakeRefused() {
     return Throwables.getCausalChain(this).stream()
-        .anyMatch(
-            it ->
-                it instanceof SSLHandshakeException
-                    && !(it instanceof SslHandshakeTimeoutException));
+        .anyMatch(it ->
+            it instanceof SSLHandshakeException && !(it instanceof SslHandshakeTimeoutException));
   }
 
   /** Returns the exception that {@link EtcdClient} promises for this failure. */

@@ -149,22 +149,21 @@ public final class GrpcEtcdClient implements EtcdClient, AutoCloseable {
   private <Q, A extends Message> A readLocalState(
       MethodDescriptor<Q, A> method, Q request, Function<A, ResponseHeader> headerOf)
       throws IOException, InterruptedException {
-    return endpoints.ask(
-        etcd -> {
-          // A proxy may pass each call of one connection to another member.
-          var caughtUp = new HashSet<Long>();
-          for (int attempt = 0; attempt < LOCAL_READ_ATTEMPTS; attempt++) {
-            caughtUp.add(etcd.catchUp().getMemberId());
-            A answer = etcd.call(method, request);
-            ResponseHeader header = headerOf.apply(answer);
-            checkCluster(etcd, header);
-            if (caughtUp.contains(header.getMemberId())) {
-              return answer;
-            }
-          }
-          throw new PrimaryClient.Refused(
-              etcd.url() + " passes each call to another member: use the URLs of etcd's members");
-        });
+    return endpoints.ask(etcd -> {
+      // A proxy may pass each call of one connection to another member.
+      var caughtUp = new HashSet<Long>();
+      for (int attempt = 0; attempt < LOCAL_READ_ATTEMPTS; attempt++) {
+        caughtUp.add(etcd.catchUp().getMemberId());
+        A answer = etcd.call(method, request);
+        ResponseHeader header = headerOf.apply(answer);
+        checkCluster(etcd, header);
+        if (caughtUp.contains(header.getMemberId())) {
+          return answer;
+        }
+      }
+      throw new PrimaryClient.Refused(
+          etcd.url() + " passes each call to another member: use the URLs of etcd's members");
+    });
   }
 
   @Override
@@ -236,21 +235,20 @@ public final class GrpcEtcdClient implements EtcdClient, AutoCloseable {
   @Override
   public boolean refusesWrites() throws IOException, InterruptedException {
     return endpoints.ask(
-        current(
-            etcd -> {
-              try {
-                // No lease has the ID 0, and NOSPACE alone would let a revocation through.
-                var _ =
-                    etcd.call(
-                        LeaseGrpc.getLeaseRevokeMethod(), LeaseRevokeRequest.getDefaultInstance());
-                return false;
-              } catch (CallFailure failure) {
-                if (!failure.says("corrupt cluster") && !failure.says("lease not found")) {
-                  throw failure;
-                }
-                return failure.says("corrupt cluster");
-              }
-            }));
+        current(etcd -> {
+          try {
+            // No lease has the ID 0, and NOSPACE alone would let a revocation through.
+            var _ =
+                etcd.call(
+                    LeaseGrpc.getLeaseRevokeMethod(), LeaseRevokeRequest.getDefaultInstance());
+            return false;
+          } catch (CallFailure failure) {
+            if (!failure.says("corrupt cluster") && !failure.says("lease not found")) {
+              throw failure;
+            }
+            return failure.says("corrupt cluster");
+          }
+        }));
   }
 
   @Override
@@ -261,12 +259,11 @@ public final class GrpcEtcdClient implements EtcdClient, AutoCloseable {
   @Override
   public Watch watch(long revision) throws IOException, InterruptedException {
     return endpoints.stream(
-        current(
-            etcd -> {
-              var watch = new RevisionWatch(etcd, revision);
-              checkCluster(etcd, watch.header());
-              return watch;
-            }));
+        current(etcd -> {
+          var watch = new RevisionWatch(etcd, revision);
+          checkCluster(etcd, watch.header());
+          return watch;
+        }));
   }
 
   @Override
@@ -274,13 +271,12 @@ public final class GrpcEtcdClient implements EtcdClient, AutoCloseable {
     long limit = request.getLimit();
     int maxBytes = limit == 1 ? EtcdConnection.MAX_RESPONSE_BYTES : MAX_PAGE_BYTES;
     try {
-      return endpoints.ask(
-          etcd -> {
-            RangeResponse page =
-                etcd.start(KVGrpc.getRangeMethod(), request, maxBytes).take(etcd.longSilence());
-            checkCluster(etcd, page.getHeader());
-            return page;
-          });
+      return endpoints.ask(etcd -> {
+        RangeResponse page =
+            etcd.start(KVGrpc.getRangeMethod(), request, maxBytes).take(etcd.longSilence());
+        checkCluster(etcd, page.getHeader());
+        return page;
+      });
     } catch (TooLarge e) {
       if (limit == 1) {
         throw e;

@@ -71,14 +71,12 @@ final class FaultRuleValidator {
         "peer '%s' is this member itself: specify another member, or omit peer to affect all"
             .formatted(self));
     rule.messages()
-        .ifPresent(
-            kinds -> {
-              require(
-                  !kinds.isEmpty(), "messages is empty: omit it to affect all kinds of message");
-              require(
-                  EnumSet.copyOf(kinds).size() == kinds.size(),
-                  "messages %s lists the same kind twice".formatted(kinds));
-            });
+        .ifPresent(kinds -> {
+          require(!kinds.isEmpty(), "messages is empty: omit it to affect all kinds of message");
+          require(
+              EnumSet.copyOf(kinds).size() == kinds.size(),
+              "messages %s lists the same kind twice".formatted(kinds));
+        });
   }
 
   private static void within(String field, OptionalInt value, int max) {

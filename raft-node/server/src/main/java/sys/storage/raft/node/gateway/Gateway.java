@@ -159,22 +159,20 @@ public final class Gateway implements AutoCloseable {
 
   /** Handles a request on a virtual thread, because all connections share one event loop. */
   private static void work(GatewayHttpExchange exchange, Runnable answer) {
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            answer.run();
-          } catch (StatusRuntimeException refused) {
-            refuse(exchange, refused.getStatus());
-          } catch (MemoryExhaustedException refused) {
-            refuse(exchange, TooManyRequests.because(refused));
-          } catch (CancellationException _) {
-            // The client disconnected while its request waited for memory.
-          } catch (RuntimeException fault) {
-            log.error("an HTTP gateway request failed", fault);
-            refuse(
-                exchange, Status.INTERNAL.withDescription("internal error: see the member's log"));
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        answer.run();
+      } catch (StatusRuntimeException refused) {
+        refuse(exchange, refused.getStatus());
+      } catch (MemoryExhaustedException refused) {
+        refuse(exchange, TooManyRequests.because(refused));
+      } catch (CancellationException _) {
+        // The client disconnected while its request waited for memory.
+      } catch (RuntimeException fault) {
+        log.error("an HTTP gateway request failed", fault);
+        refuse(exchange, Status.INTERNAL.withDescription("internal error: see the member's log"));
+      }
+    });
   }
 
   private void call(GatewayHttpExchange exchange, Route route, Body body) {

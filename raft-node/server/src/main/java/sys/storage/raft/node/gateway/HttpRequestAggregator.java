@@ -209,11 +209,10 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
   }
 
   private void keep(Coming request, ByteBuf part) {
-    part.forEachByte(
-        one -> {
-          request.objects += one == '{' ? 1 : 0;
-          return true;
-        });
+    part.forEachByte(one -> {
+      request.objects += one == '{' ? 1 : 0;
+      return true;
+    });
     try {
       request.body.append(part.nioBuffer());
     } catch (IOException noRoom) {

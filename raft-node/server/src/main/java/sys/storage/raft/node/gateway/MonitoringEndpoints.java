@@ -130,9 +130,8 @@ public final class MonitoringEndpoints implements Pages {
             .alarm()
             .filter(alarm -> !excluded.contains(alarm))
             .map(alarm -> "ALARM " + alarm)
-            .or(
-                () ->
-                    here || health.knowsLeader() ? Optional.empty() : Optional.of("RAFT NO LEADER"))
+            .or(() ->
+                here || health.knowsLeader() ? Optional.empty() : Optional.of("RAFT NO LEADER"))
             .or(() -> health.faultOfRead(!here).map(why -> "RANGE ERROR:" + why));
     var reason = new String(JsonStringEncoder.getInstance().quoteAsString(fault.orElse("")));
     String text = "{\"health\":\"%s\",\"reason\":\"%s\"}".formatted(fault.isEmpty(), reason);

@@ -72,11 +72,10 @@ public final class ProblemRenderer {
                 ctx));
     config.routes.exception(HttpResponseException.class, ProblemRenderer::refusedByServer);
     config.routes.exception(Exception.class, ProblemRenderer::failed);
-    config.jetty.modifyServer(
-        server -> {
-          server.setErrorHandler(new JettyErrors(maxHeadBytes));
-          server.insertHandler(new HeadAsGetHandler());
-        });
+    config.jetty.modifyServer(server -> {
+      server.setErrorHandler(new JettyErrors(maxHeadBytes));
+      server.insertHandler(new HeadAsGetHandler());
+    });
   }
 
   private static void refused(ProblemException e, Context ctx) {
@@ -91,17 +90,16 @@ public final class ProblemRenderer {
   private static Problem sentOnByTls(Problem problem) {
     return problem
         .leader()
-        .map(
-            leader -> {
-              String secure = leader.replaceFirst("^http:", "https:");
-              return new Problem(
-                  problem.type(),
-                  problem.title(),
-                  problem.status(),
-                  problem.detail().replace(leader, secure),
-                  Optional.of(secure),
-                  problem.configuration());
-            })
+        .map(leader -> {
+          String secure = leader.replaceFirst("^http:", "https:");
+          return new Problem(
+              problem.type(),
+              problem.title(),
+              problem.status(),
+              problem.detail().replace(leader, secure),
+              Optional.of(secure),
+              problem.configuration());
+        })
         .orElse(problem);
   }
 

@@ -52,13 +52,12 @@ public final class RequestAuth {
 
   /** Requires a user for every path that does not have {@link Trait#WITHOUT_USER}. */
   public void addTo(RoutesConfig routes) {
-    routes.before(
-        ctx -> {
-          ctx.attribute(ATTRIBUTE, this);
-          if (!HttpRoute.has(withoutEnd(ctx.path()), Trait.WITHOUT_USER)) {
-            requireUser(ctx);
-          }
-        });
+    routes.before(ctx -> {
+      ctx.attribute(ATTRIBUTE, this);
+      if (!HttpRoute.has(withoutEnd(ctx.path()), Trait.WITHOUT_USER)) {
+        requireUser(ctx);
+      }
+    });
   }
 
   /** Sends a client away while this member waits for authentication to be enabled. */

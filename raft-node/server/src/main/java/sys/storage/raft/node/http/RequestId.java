@@ -30,16 +30,15 @@ public final class RequestId {
    */
   public static String of(Context ctx) {
     return known(ctx)
-        .orElseGet(
-            () -> {
-              String id =
-                  Optional.ofNullable(ctx.header(HEADER))
-                      .filter(RequestId::isValid)
-                      .orElseGet(RequestId::draw);
-              ctx.attribute(ATTRIBUTE, id);
-              ctx.header(HEADER, id);
-              return id;
-            });
+        .orElseGet(() -> {
+          String id =
+              Optional.ofNullable(ctx.header(HEADER))
+                  .filter(RequestId::isValid)
+                  .orElseGet(RequestId::draw);
+          ctx.attribute(ATTRIBUTE, id);
+          ctx.header(HEADER, id);
+          return id;
+        });
   }
 
   /**

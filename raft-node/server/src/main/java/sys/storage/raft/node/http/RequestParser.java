@@ -147,21 +147,19 @@ public final class RequestParser {
     }
     List<String> names = List.of(known);
     ctx.queryParamMap()
-        .forEach(
-            (name, values) -> {
-              if (!names.contains(name)) {
-                throw ProblemException.badRequest(
-                    names.isEmpty()
-                        ? "unknown parameter '%s': this call takes none".formatted(name)
-                        : "unknown parameter '%s': the supported parameters are %s"
-                            .formatted(name, names));
-              }
-              if (values.size() > 1) {
-                throw ProblemException.badRequest(
-                    "parameter '%s' is given %d times: give it once"
-                        .formatted(name, values.size()));
-              }
-            });
+        .forEach((name, values) -> {
+          if (!names.contains(name)) {
+            throw ProblemException.badRequest(
+                names.isEmpty()
+                    ? "unknown parameter '%s': this call takes none".formatted(name)
+                    : "unknown parameter '%s': the supported parameters are %s"
+                        .formatted(name, names));
+          }
+          if (values.size() > 1) {
+            throw ProblemException.badRequest(
+                "parameter '%s' is given %d times: give it once".formatted(name, values.size()));
+          }
+        });
   }
 
   public static Optional<String> parameter(Context ctx, String name) {

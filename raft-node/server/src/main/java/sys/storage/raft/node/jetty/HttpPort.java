@@ -129,70 +129,64 @@ public final class HttpPort implements Drainable, AutoCloseable {
     // Without a fast path, Jetty already calls the handlers on a thread of the pool.
     var regular = new RegularPathHandler(memory, rate, quick.isPresent() ? pool : Runnable::run);
     Javalin javalin =
-        Javalin.create(
-            config -> {
-              config.startup.showJavalinBanner = false;
-              config.startup.showOldJavalinVersionWarning = false;
-              config.startup.startupWatcherEnabled = false;
-              config.router.javaLangErrorHandler((_, error) -> UncaughtErrors.report(error));
-              config.http.prefer405over404 = true;
-              config.router.ignoreTrailingSlashes = false;
-              config.http.compressionStrategy = CompressionStrategy.NONE;
-              config.jetty.addConnector(
-                  (server, http) -> {
-                    var threads = new SelectorExecutor.Threads(pool);
-                    var connector =
-                        new InlineWebSocketConnector(
-                            server,
-                            quick.isPresent() ? threads : null,
-                            PortBuffers.pool(memory.account().limits()),
-                            protocols(new HttpConnectionFactory(http), tls));
-                    var reading = new SelectorExecutor(connector);
-                    threads.readWith(reading);
-                    quick.ifPresent(route -> route.answerOn(reading));
-                    connector.addBean(
-                        tls.<Connection.Listener>map(
-                                _ -> new TlsConnectionFactory.ConnectionCounter(limit))
-                            .orElse(limit));
-                    connector.addBean(rate);
-                    server.insertHandler(gate);
-                    connector.setHost(bindAddress);
-                    connector.setPort(port);
-                    connector.setAcceptQueueSize(ACCEPT_QUEUE);
-                    return connector;
-                  });
-              config.jetty.threadPool = pool;
-              // No stop timeout is needed: the node answers accepted requests before it closes its
-              // ports.
-              config.jetty.modifyServer(server -> server.setStopTimeout(0));
-              config.jetty.modifyHttpConfiguration(
-                  http -> {
-                    http.setSendServerVersion(false);
-                    // Disable the header cache. It would use 100 KB for each connection that sends
-                    // a second request.
-                    http.setHeaderCacheSize(0);
-                    http.setRequestHeaderSize(MAX_REQUEST_HEAD_BYTES);
-                    http.setResponseHeaderSize(PortBuffers.RESPONSE_HEAD_BYTES);
-                    // Accept paths that Jetty considers ambiguous, because a key may contain
-                    // slashes, dots and anything else. The routes decode the raw path themselves.
-                    http.setUriCompliance(
-                        new UriCompliance(
-                                "keys", EnumSet.copyOf(UriCompliance.AMBIGUOUS_VIOLATIONS))
-                            .with("keys", UriCompliance.Violation.SUSPICIOUS_PATH_CHARACTERS));
-                  });
-              config.jetty.modifyServletContextHandler(
-                  context -> context.getServletHandler().setDecodeAmbiguousURIs(true));
-              ProblemRenderer.install(config, MAX_REQUEST_HEAD_BYTES);
-              config.routes.before(RequestLog::begun);
-              config.requestLogger.http(RequestLog::answered);
-              routes.accept(config);
-              config.jetty.modifyServer(server -> server.insertHandler(regular));
-              quick.ifPresent(route -> config.jetty.modifyServer(server -> insert(route, server)));
-              tls.ifPresent(
-                  it ->
-                      config.jetty.modifyServer(
-                          server -> server.insertHandler(new TlsRequirementHandler(it))));
-            });
+        Javalin.create(config -> {
+          config.startup.showJavalinBanner = false;
+          config.startup.showOldJavalinVersionWarning = false;
+          config.startup.startupWatcherEnabled = false;
+          config.router.javaLangErrorHandler((_, error) -> UncaughtErrors.report(error));
+          config.http.prefer405over404 = true;
+          config.router.ignoreTrailingSlashes = false;
+          config.http.compressionStrategy = CompressionStrategy.NONE;
+          config.jetty.addConnector((server, http) -> {
+            var threads = new SelectorExecutor.Threads(pool);
+            var connector =
+                new InlineWebSocketConnector(
+                    server,
+                    quick.isPresent() ? threads : null,
+                    PortBuffers.pool(memory.account().limits()),
+                    protocols(new HttpConnectionFactory(http), tls));
+            var reading = new SelectorExecutor(connector);
+            threads.readWith(reading);
+            quick.ifPresent(route -> route.answerOn(reading));
+            connector.addBean(
+                tls.<Connection.Listener>map(_ -> new TlsConnectionFactory.ConnectionCounter(limit))
+                    .orElse(limit));
+            connector.addBean(rate);
+            server.insertHandler(gate);
+            connector.setHost(bindAddress);
+            connector.setPort(port);
+            connector.setAcceptQueueSize(ACCEPT_QUEUE);
+            return connector;
+          });
+          config.jetty.threadPool = pool;
+          // No stop timeout is needed: the node answers accepted requests before it closes its
+          // ports.
+          config.jetty.modifyServer(server -> server.setStopTimeout(0));
+          config.jetty.modifyHttpConfiguration(http -> {
+            http.setSendServerVersion(false);
+            // Disable the header cache. It would use 100 KB for each connection that sends
+            // a second request.
+            http.setHeaderCacheSize(0);
+            http.setRequestHeaderSize(MAX_REQUEST_HEAD_BYTES);
+            http.setResponseHeaderSize(PortBuffers.RESPONSE_HEAD_BYTES);
+            // Accept paths that Jetty considers ambiguous, because a key may contain
+            // slashes, dots and anything else. The routes decode the raw path themselves.
+            http.setUriCompliance(
+                new UriCompliance("keys", EnumSet.copyOf(UriCompliance.AMBIGUOUS_VIOLATIONS))
+                    .with("keys", UriCompliance.Violation.SUSPICIOUS_PATH_CHARACTERS));
+          });
+          config.jetty.modifyServletContextHandler(
+              context -> context.getServletHandler().setDecodeAmbiguousURIs(true));
+          ProblemRenderer.install(config, MAX_REQUEST_HEAD_BYTES);
+          config.routes.before(RequestLog::begun);
+          config.requestLogger.http(RequestLog::answered);
+          routes.accept(config);
+          config.jetty.modifyServer(server -> server.insertHandler(regular));
+          quick.ifPresent(route -> config.jetty.modifyServer(server -> insert(route, server)));
+          tls.ifPresent(it ->
+              config.jetty.modifyServer(
+                  server -> server.insertHandler(new TlsRequirementHandler(it))));
+        });
     javalin.start();
     return new HttpPort(javalin, gate);
   }

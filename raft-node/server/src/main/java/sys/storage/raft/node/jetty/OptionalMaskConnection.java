@@ -49,15 +49,14 @@ public final class OptionalMaskConnection extends WebSocketConnection {
   /** Makes masks optional on the WebSocket to which a request is about to be upgraded. */
   public static void useFor(ServletRequest upgrade) {
     Request request = ServletContextRequest.getServletContextRequest(upgrade);
-    request.addHttpStreamWrapper(
-        stream ->
-            new HttpStream.Wrapper(stream) {
-              @Override
-              public void succeeded() {
-                replaceUnopenedConnection(request);
-                super.succeeded();
-              }
-            });
+    request.addHttpStreamWrapper(stream ->
+        new HttpStream.Wrapper(stream) {
+          @Override
+          public void succeeded() {
+            replaceUnopenedConnection(request);
+            super.succeeded();
+          }
+        });
   }
 
   private static void replaceUnopenedConnection(Request request) {

@@ -69,14 +69,13 @@ final class RegularPathHandler extends Handler.Wrapper {
     } else if (RequestTraits.stays(request) || !platformSlots.tryAcquire()) {
       Thread.ofVirtual().name("request").start(work);
     } else {
-      threads.execute(
-          () -> {
-            try {
-              work.run();
-            } finally {
-              platformSlots.release();
-            }
-          });
+      threads.execute(() -> {
+        try {
+          work.run();
+        } finally {
+          platformSlots.release();
+        }
+      });
     }
   }
 }

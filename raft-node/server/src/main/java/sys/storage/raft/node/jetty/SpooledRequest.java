@@ -112,13 +112,12 @@ final class SpooledRequest extends Request.Wrapper {
       rate.begin(transfer);
     }
     getWrapped()
-        .demand(
-            () -> {
-              if (collect()) {
-                slow.ifPresent(rate::finish);
-                onSpooled.accept(this);
-              }
-            });
+        .demand(() -> {
+          if (collect()) {
+            slow.ifPresent(rate::finish);
+            onSpooled.accept(this);
+          }
+        });
   }
 
   @Override

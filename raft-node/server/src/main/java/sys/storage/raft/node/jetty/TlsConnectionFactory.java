@@ -134,25 +134,23 @@ final class TlsConnectionFactory extends DetectorConnectionFactory {
 
     private void endLapsedOnes() {
       engines.keySet().removeIf(connection -> !connection.isOpen());
-      engines.forEach(
-          (connection, engine) -> {
-            if (engine.hasLapsed()) {
-              connection.close();
-            }
-          });
+      engines.forEach((connection, engine) -> {
+        if (engine.hasLapsed()) {
+          connection.close();
+        }
+      });
     }
 
     private void endSlowOnes() {
       long now = System.nanoTime();
       begun
           .values()
-          .removeIf(
-              handshake -> {
-                if (now - handshake.nanos() > HANDSHAKE_TIME.toNanos()) {
-                  handshake.connection().close();
-                }
-                return !handshake.connection().isOpen();
-              });
+          .removeIf(handshake -> {
+            if (now - handshake.nanos() > HANDSHAKE_TIME.toNanos()) {
+              handshake.connection().close();
+            }
+            return !handshake.connection().isOpen();
+          });
     }
   }
 

@@ -52,14 +52,13 @@ record JvmSizes(OptionalLong heap, OptionalLong data, OptionalLong processors) {
 
   private static List<Long> values(List<String> options, String... names) {
     return options.stream()
-        .<Long>mapMulti(
-            (option, found) -> {
-              for (String name : names) {
-                if (option.startsWith(name)) {
-                  found.accept(number(option.substring(name.length()).toLowerCase(Locale.ROOT)));
-                }
-              }
-            })
+        .<Long>mapMulti((option, found) -> {
+          for (String name : names) {
+            if (option.startsWith(name)) {
+              found.accept(number(option.substring(name.length()).toLowerCase(Locale.ROOT)));
+            }
+          }
+        })
         .toList();
   }
 

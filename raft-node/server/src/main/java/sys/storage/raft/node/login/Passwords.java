@@ -109,13 +109,12 @@ public final class Passwords {
 
     private void logIfOverloaded() {
       var _ =
-          result.whenComplete(
-              (_, failure) -> {
-                if (failure instanceof EtcdFailure refused
-                    && refused.reason() == Reason.TOO_MANY_LOGINS) {
-                  log.failedLogin(attempt.client(), caller.user(), "too many logins are waiting");
-                }
-              });
+          result.whenComplete((_, failure) -> {
+            if (failure instanceof EtcdFailure refused
+                && refused.reason() == Reason.TOO_MANY_LOGINS) {
+              log.failedLogin(attempt.client(), caller.user(), "too many logins are waiting");
+            }
+          });
     }
 
     private boolean answerFromCache() {

@@ -35,9 +35,8 @@ public final class ConfirmSteps implements Steps.Step {
               .standby()
               .promotion()
               .map(StatusReport::tookOver)
-              .orElseThrow(
-                  () ->
-                      new Failure("this cluster follows no etcd, so there is nothing to confirm")));
+              .orElseThrow(() ->
+                  new Failure("this cluster follows no etcd, so there is nothing to confirm")));
       return true;
     }
     Optional<StandbyStatus.Confirmation> asked = leader.confirmation();

@@ -105,9 +105,8 @@ public final class Members {
         Stream.concat(Stream.of(leader.status()), voters.stream())
             .filter(it -> accessVersion(it).isPresent())
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new Failure("no running voter has access to etcd: run raft-node etcd follow"));
+            .orElseThrow(() ->
+                new Failure("no running voter has access to etcd: run raft-node etcd follow"));
     share(leader, holder, leader.status(), forced);
     for (NodeStatus voter : voters) {
       if (!voter.member().equals(leader.status().member())) {

@@ -24,32 +24,29 @@ public record StatusReport(Members members, Consumer<String> out) implements Ste
       out.accept(
           standby.promotion().map(StatusReport::tookOver).orElse("this cluster follows no etcd"));
       members.voters(leader, _ -> {}).stream()
-          .flatMap(
-              it ->
-                  it
-                      .standby()
-                      .flatMap(StandbyStatus::promotion)
-                      .flatMap(StandbyStatus.Promotion::etcdAnswersAt)
-                      .stream())
+          .flatMap(it ->
+              it
+                  .standby()
+                  .flatMap(StandbyStatus::promotion)
+                  .flatMap(StandbyStatus.Promotion::etcdAnswersAt)
+                  .stream())
           .findFirst()
-          .ifPresent(
-              url ->
-                  out.accept(
-                      "warning: the replaced etcd answers at "
-                          + url
-                          + ": stop it, because its clients read old data and keep their locks there"));
+          .ifPresent(url ->
+              out.accept(
+                  "warning: the replaced etcd answers at "
+                      + url
+                      + ": stop it, because its clients read old data and keep their locks there"));
       return true;
     }
     standby.copying().ifPresent(this::print);
     leader
         .etcdSwitch()
         .flatMap(EtcdSwitch::check)
-        .ifPresent(
-            it ->
-                out.accept(
-                    "check: "
-                        + (it.passed() ? "passed" : "failed")
-                        + " (raft-node etcd check shows the findings)"));
+        .ifPresent(it ->
+            out.accept(
+                "check: "
+                    + (it.passed() ? "passed" : "failed")
+                    + " (raft-node etcd check shows the findings)"));
     leader.confirmation().ifPresent(it -> out.accept("confirmation: " + it.code()));
     for (NodeStatus voter :
         members.voters(leader, name -> out.accept("warning: " + name + " does not answer"))) {
@@ -66,18 +63,15 @@ public record StatusReport(Members members, Consumer<String> out) implements Ste
     out.accept("state: %s (%s)".formatted(copying.state(), copying.message()));
     copying
         .delayMillis()
-        .ifPresent(
-            millis ->
-                out.accept(
-                    "delay: %d ms, %d revisions".formatted(millis, copying.delayRevisions())));
+        .ifPresent(millis ->
+            out.accept("delay: %d ms, %d revisions".formatted(millis, copying.delayRevisions())));
     copying
         .etcd()
-        .ifPresent(
-            it ->
-                out.accept(
-                    "switch: "
-                        + it.step()
-                        + (it.writesStopped() ? " (etcd's writes are stopped)" : "")));
+        .ifPresent(it ->
+            out.accept(
+                "switch: "
+                    + it.step()
+                    + (it.writesStopped() ? " (etcd's writes are stopped)" : "")));
   }
 
   static String tookOver(StandbyStatus.Promotion promotion) {

@@ -188,10 +188,9 @@ final class ClusterFrameBuilder {
     return entry.key().isPresent()
         ? entry
         : self.log().stream()
-            .filter(
-                it ->
-                    it.line().index() == entry.line().index()
-                        && it.line().term() == entry.line().term())
+            .filter(it ->
+                it.line().index() == entry.line().index()
+                    && it.line().term() == entry.line().term())
             .findFirst()
             .orElse(entry);
   }
@@ -212,13 +211,12 @@ final class ClusterFrameBuilder {
     present.stream()
         .filter(NodeStatus::isLeader)
         .sorted(Comparator.comparingLong(NodeStatus::term).reversed())
-        .forEach(
-            leader -> {
-              Set<MemberId> followers = followers(leader);
-              followers.removeAll(counted);
-              counted.addAll(followers);
-              claims.add(claim(leader, true, followers));
-            });
+        .forEach(leader -> {
+          Set<MemberId> followers = followers(leader);
+          followers.removeAll(counted);
+          counted.addAll(followers);
+          claims.add(claim(leader, true, followers));
+        });
     Set<MemberId> alone =
         present.stream()
             .filter(it -> it.leader().isEmpty() && !it.isLeader())

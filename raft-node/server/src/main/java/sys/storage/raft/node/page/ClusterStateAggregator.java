@@ -119,18 +119,16 @@ final class ClusterStateAggregator {
     Map<String, MemberId> named =
         seen.entrySet().stream()
             .filter(it -> !silent.contains(it.getKey()))
-            .flatMap(
-                it ->
-                    it.getValue().status().configuration().configuration().members().stream()
-                        .filter(member -> !member.name().equals(it.getKey())))
+            .flatMap(it ->
+                it.getValue().status().configuration().configuration().members().stream()
+                    .filter(member -> !member.name().equals(it.getKey())))
             .filter(member -> !member.name().equals(self.name()))
             .collect(Collectors.toMap(MemberId::name, it -> it, (one, _) -> one));
-    named.forEach(
-        (name, member) -> {
-          if (!threads.containsKey(name)) {
-            start(name, () -> follow(member));
-          }
-        });
+    named.forEach((name, member) -> {
+      if (!threads.containsKey(name)) {
+        start(name, () -> follow(member));
+      }
+    });
     Set<String> gone = new TreeSet<>(threads.keySet());
     gone.removeAll(named.keySet());
     gone.remove(self.name());

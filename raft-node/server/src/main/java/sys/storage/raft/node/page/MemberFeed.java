@@ -68,10 +68,9 @@ public final class MemberFeed extends Feed<MemberObservation> implements MemberL
             .map(RaftNoticeLogger::words)
             .toList();
     if (!notices.isEmpty()) {
-      running.ifPresent(
-          member -> {
-            var _ = turns.offer(new Turn(member.core.status(), notices));
-          });
+      running.ifPresent(member -> {
+        var _ = turns.offer(new Turn(member.core.status(), notices));
+      });
     }
   }
 

@@ -161,13 +161,12 @@ public final class ChosenChanges {
     return change
         .filter(
             it -> it.getKind() == KeyChange.Kind.CREATED || it.getKind() == KeyChange.Kind.UPDATED)
-        .map(
-            it ->
-                KeyValue.newBuilder()
-                    .setKey(key)
-                    .setValue(it.getValue())
-                    .setLease(it.getLease())
-                    .build());
+        .map(it ->
+            KeyValue.newBuilder()
+                .setKey(key)
+                .setValue(it.getValue())
+                .setLease(it.getLease())
+                .build());
   }
 
   boolean isChangedByOthers(ByteString key) {

@@ -62,12 +62,11 @@ public record KeySelection(List<Part> parts) {
         .sorted(
             Comparator.comparing(Part::start, ByteString.unsignedLexicographicalComparator())
                 .thenComparing(Part::exact))
-        .forEachOrdered(
-            part -> {
-              if (parts.isEmpty() || !parts.getLast().covers(part.start())) {
-                parts.add(part);
-              }
-            });
+        .forEachOrdered(part -> {
+          if (parts.isEmpty() || !parts.getLast().covers(part.start())) {
+            parts.add(part);
+          }
+        });
     return new KeySelection(parts);
   }
 

@@ -91,11 +91,10 @@ public final class Past {
       archive
           .get()
           .list(query, listener)
-          .ifPresent(
-              end ->
-                  listener.gap(
-                      "The archive ends at revision %d, and later changes are unknown: %s."
-                          .formatted(end, noCluster.getMessage())));
+          .ifPresent(end ->
+              listener.gap(
+                  "The archive ends at revision %d, and later changes are unknown: %s."
+                      .formatted(end, noCluster.getMessage())));
       return;
     }
     listBoth(ownArchive(query.after(), found), query, listener);

@@ -47,10 +47,9 @@ record Credentials(Optional<NodeTls> tls, AdminAuthenticator admin, ClusterClock
   }
 
   Optional<NodeStatus.Tls> tlsStatus() {
-    return tls.map(
-        it ->
-            new NodeStatus.Tls(
-                it.mode().wireName(), it.notAfter().toString(), Optional.of(it.digest())));
+    return tls.map(it ->
+        new NodeStatus.Tls(
+            it.mode().wireName(), it.notAfter().toString(), Optional.of(it.digest())));
   }
 
   @Override

@@ -48,13 +48,12 @@ record InternalPorts(HttpPort peer, AdminPort admin, PeerSecretRequirement peerS
             new EtcdMoveRoutes(administration, engine.standby, engine.reports),
             engine.root,
             new FaultRoutes(
-                engine.faults.map(
-                    injected ->
-                        new FaultRoutes.Injection(
-                            injected,
-                            engine.node.self(),
-                            engine.send,
-                            () -> engine.directory.disk().syncDirectory(engine.directory.root())))),
+                engine.faults.map(injected ->
+                    new FaultRoutes.Injection(
+                        injected,
+                        engine.node.self(),
+                        engine.send,
+                        () -> engine.directory.disk().syncDirectory(engine.directory.root())))),
             Map.of(
                 AdvertisedUrls.PATH,
                 engine.addresses::own,

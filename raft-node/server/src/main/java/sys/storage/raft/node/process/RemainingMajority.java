@@ -73,8 +73,7 @@ final class RemainingMajority {
 
   private static boolean isMajority(Configuration configuration, Predicate<MemberId> counts) {
     return Stream.of(configuration.voters(), configuration.outgoing())
-        .allMatch(
-            voters ->
-                voters.isEmpty() || voters.stream().filter(counts).count() > voters.size() / 2);
+        .allMatch(voters ->
+            voters.isEmpty() || voters.stream().filter(counts).count() > voters.size() / 2);
   }
 }

@@ -184,12 +184,11 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
     cancellation = Optional.of(context.withCancellation());
     context = cancellation.get();
     port.add(this);
-    callService(
-        () -> {
-          service = method.getServerCallHandler().startCall(this, headers);
-          stayOpenIfStream(); // Only now is it known who holds the stream.
-          service.onReady();
-        });
+    callService(() -> {
+      service = method.getServerCallHandler().startCall(this, headers);
+      stayOpenIfStream(); // Only now is it known who holds the stream.
+      service.onReady();
+    });
     deliver();
   }
 

@@ -32,11 +32,10 @@ public final class ClientConnection {
     var _ =
         channel
             .closeFuture()
-            .addListener(
-                _ -> {
-                  slot.close();
-                  memory.close();
-                });
+            .addListener(_ -> {
+              slot.close();
+              memory.close();
+            });
     closeIfRefused(FIRST_CALL_MILLIS);
   }
 

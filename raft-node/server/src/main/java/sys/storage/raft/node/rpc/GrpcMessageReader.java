@@ -163,11 +163,10 @@ final class GrpcMessageReader implements AutoCloseable {
     }
     return encoding
         .map(DecompressorRegistry.getDefaultInstance()::lookupDecompressor)
-        .orElseThrow(
-            () ->
-                Status.UNIMPLEMENTED
-                    .withDescription("grpc: a message is compressed, but not with gzip")
-                    .asRuntimeException());
+        .orElseThrow(() ->
+            Status.UNIMPLEMENTED
+                .withDescription("grpc: a message is compressed, but not with gzip")
+                .asRuntimeException());
   }
 
   /** Discards the spooled bytes. */

@@ -68,9 +68,8 @@ public final class SlowClients {
   /** Closes a socket directly, because HTTP/2 and TLS would first wait for the client. */
   public static void disconnect(Channel connection) {
     Optional.ofNullable(connection.pipeline().firstContext())
-        .ifPresent(
-            lowest -> {
-              var _ = lowest.close();
-            });
+        .ifPresent(lowest -> {
+          var _ = lowest.close();
+        });
   }
 }

@@ -54,11 +54,10 @@ public final class EnvironmentVariables {
   public void ignoreServices(CommandLine program) {
     var defaults = new IdentityHashMap<ArgSpec, String>();
     optionsOf(program.getCommandSpec())
-        .forEach(
-            option ->
-                declaration(option)
-                    .filter(it -> isOfService(it.group("name")))
-                    .ifPresent(it -> defaults.put(option, it.group("default"))));
+        .forEach(option ->
+            declaration(option)
+                .filter(it -> isOfService(it.group("name")))
+                .ifPresent(it -> defaults.put(option, it.group("default"))));
     program.setDefaultValueProvider(defaults::get);
   }
 
@@ -76,10 +75,9 @@ public final class EnvironmentVariables {
     return values.keySet().stream()
         .filter(MEANT_FOR_MEMBER.asMatchPredicate())
         .filter(name -> !known.contains(name) && !isOfService(name))
-        .map(
-            name ->
-                "the variable %s is unknown and has no effect: %s"
-                    .formatted(Printable.of(name), advice(name)))
+        .map(name ->
+            "the variable %s is unknown and has no effect: %s"
+                .formatted(Printable.of(name), advice(name)))
         .toList();
   }
 

@@ -163,9 +163,8 @@ final class HttpPrimaryClient implements PrimaryClient, AutoCloseable {
     Request request = http.newRequest(URI.create(address()).resolve(route.path()));
     access
         .login()
-        .ifPresent(
-            login ->
-                request.headers(all -> all.put(HttpHeader.AUTHORIZATION, login.authorization())));
+        .ifPresent(login ->
+            request.headers(all -> all.put(HttpHeader.AUTHORIZATION, login.authorization())));
     return request;
   }
 
@@ -192,12 +191,11 @@ final class HttpPrimaryClient implements PrimaryClient, AutoCloseable {
   /** A refused certificate proves, like a refused password, that the primary is running. */
   private static boolean isAnswer(Throwable failure) {
     return Throwables.getCausalChain(failure).stream()
-        .anyMatch(
-            cause ->
-                cause instanceof Refused
-                    || cause instanceof CertificateException
-                    || (cause instanceof SSLException
-                        && String.valueOf(cause.getMessage()).contains("Received fatal alert")));
+        .anyMatch(cause ->
+            cause instanceof Refused
+                || cause instanceof CertificateException
+                || (cause instanceof SSLException
+                    && String.valueOf(cause.getMessage()).contains("Received fatal alert")));
   }
 
   private static String why(Throwable failure) {
@@ -239,10 +237,9 @@ final class HttpPrimaryClient implements PrimaryClient, AutoCloseable {
 
   /** Makes the call that is in progress fail. */
   void abort() {
-    latest.ifPresent(
-        request -> {
-          var _ = request.abort(new IOException("the call was cancelled"));
-        });
+    latest.ifPresent(request -> {
+      var _ = request.abort(new IOException("the call was cancelled"));
+    });
   }
 
   @Override

@@ -287,18 +287,17 @@ final class StreamConnection {
     var _ =
         router
             .execute(named)
-            .thenAccept(
-                result -> {
-                  written(member, asked, result);
-                  if (retry.isEmpty()
-                      && !FeatureLevel.LEADER_LINK.isActiveAt(member.featureLevel())
-                      && router instanceof StreamRouter.Redirecting(Store store)) {
-                    // Send the new commit index to the followers soon. A write without a session
-                    // may have been forwarded by a follower, which answers its client only after it
-                    // learns that the write is committed.
-                    store.local().tellCommitted();
-                  }
-                })
+            .thenAccept(result -> {
+              written(member, asked, result);
+              if (retry.isEmpty()
+                  && !FeatureLevel.LEADER_LINK.isActiveAt(member.featureLevel())
+                  && router instanceof StreamRouter.Redirecting(Store store)) {
+                // Send the new commit index to the followers soon. A write without a session
+                // may have been forwarded by a follower, which answers its client only after it
+                // learns that the write is committed.
+                store.local().tellCommitted();
+              }
+            })
             .exceptionally(failure -> failed(asked, failure));
   }
 
@@ -390,18 +389,15 @@ final class StreamConnection {
     answer(
         asked,
         read.value()
-            .map(
-                value ->
-                    new StreamReply(
-                        asked.id(),
-                        Status.OK,
-                        value.modRevision(),
-                        read.appliedIndex(),
-                        payload.apply(value)))
-            .orElseGet(
-                () ->
-                    new StreamReply(
-                        asked.id(), Status.NOT_FOUND, 0, read.appliedIndex(), NOTHING)));
+            .map(value ->
+                new StreamReply(
+                    asked.id(),
+                    Status.OK,
+                    value.modRevision(),
+                    read.appliedIndex(),
+                    payload.apply(value)))
+            .orElseGet(() ->
+                new StreamReply(asked.id(), Status.NOT_FOUND, 0, read.appliedIndex(), NOTHING)));
   }
 
   /**

@@ -184,12 +184,11 @@ final class StreamReplyWriter {
     var _ =
         written
             .orTimeout(WRITE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-            .whenComplete(
-                (_, failure) -> {
-                  if (sent(batch, failure == null)) {
-                    Thread.startVirtualThread(this::send);
-                  }
-                });
+            .whenComplete((_, failure) -> {
+              if (sent(batch, failure == null)) {
+                Thread.startVirtualThread(this::send);
+              }
+            });
     return false;
   }
 

@@ -70,10 +70,9 @@ public final class StreamRoute implements Drainable {
 
   public void addTo(JavalinConfig config) {
     // Use Jetty directly: Javalin would buffer whole frames in memory, however slowly they arrive.
-    config.jetty.modifyServletContextHandler(
-        context ->
-            JettyWebSocketServletContainerInitializer.configure(
-                context, (_, container) -> addTo(container)));
+    config.jetty.modifyServletContextHandler(context ->
+        JettyWebSocketServletContainerInitializer.configure(
+            context, (_, container) -> addTo(container)));
     config.routes.get(
         PATH,
         _ -> {

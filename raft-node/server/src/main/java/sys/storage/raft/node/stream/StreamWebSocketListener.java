@@ -132,11 +132,10 @@ public final class StreamWebSocketListener implements Session.Listener {
     try {
       taken.take((long) bytes * DECODED_COPIES);
       decode()
-          .ifPresent(
-              requests -> {
-                stream.connection().accept(requests);
-                stream.session().demand();
-              });
+          .ifPresent(requests -> {
+            stream.connection().accept(requests);
+            stream.session().demand();
+          });
     } finally {
       taken.giveBack();
     }
@@ -147,11 +146,10 @@ public final class StreamWebSocketListener implements Session.Listener {
     if (late.isEmpty()) {
       stream.session().demand();
     } else {
-      apart(
-          () -> {
-            stream.connection().accept(late);
-            stream.session().demand();
-          });
+      apart(() -> {
+        stream.connection().accept(late);
+        stream.session().demand();
+      });
     }
   }
 
@@ -162,14 +160,13 @@ public final class StreamWebSocketListener implements Session.Listener {
   private void apart(Runnable work) {
     Thread.ofVirtual()
         .name("stream")
-        .start(
-            () -> {
-              try {
-                work.run();
-              } catch (RuntimeException e) {
-                close(TRY_AGAIN_LATER, String.valueOf(e.getMessage()));
-              }
-            });
+        .start(() -> {
+          try {
+            work.run();
+          } catch (RuntimeException e) {
+            close(TRY_AGAIN_LATER, String.valueOf(e.getMessage()));
+          }
+        });
   }
 
   private Optional<List<StreamRequest>> decode() {

@@ -35,14 +35,12 @@ public final class ClockMetrics {
       MultiGauge.Builder builder,
       ToDoubleFunction<ClockProbe.Measurement> value) {
     MultiGauge gauge = builder.register(metrics.registry());
-    metrics.beforeScrape(
-        () ->
-            gauge.register(
-                probe.measurements().stream()
-                    .<MultiGauge.Row<?>>map(
-                        it ->
-                            MultiGauge.Row.of(Tags.of("peer", it.peer()), value.applyAsDouble(it)))
-                    .toList(),
-                true));
+    metrics.beforeScrape(() ->
+        gauge.register(
+            probe.measurements().stream()
+                .<MultiGauge.Row<?>>map(
+                    it -> MultiGauge.Row.of(Tags.of("peer", it.peer()), value.applyAsDouble(it)))
+                .toList(),
+            true));
   }
 }

@@ -281,22 +281,21 @@ public final class NodeMetrics {
   /** etcd's alert on members that are down counts the values of the label {@code To}. */
   private void watchDroppedByPeer(TransportCounters transport) {
     Map<String, FunctionCounter> series = new ConcurrentHashMap<>();
-    beforeScrape(
-        () -> {
-          Set<String> peers =
-              node.member().stream()
-                  .flatMap(member -> member.status().configuration().members().stream())
-                  .map(MemberId::name)
-                  .filter(name -> !name.equals(node.self().name()))
-                  .collect(Collectors.toSet());
-          transport.retainPeers(peers);
-          for (String removed : Sets.difference(series.keySet(), peers)) {
-            Optional.ofNullable(series.remove(removed)).ifPresent(registry::remove);
-          }
-          for (String peer : peers) {
-            series.computeIfAbsent(peer, _ -> droppedTo(peer, transport));
-          }
-        });
+    beforeScrape(() -> {
+      Set<String> peers =
+          node.member().stream()
+              .flatMap(member -> member.status().configuration().members().stream())
+              .map(MemberId::name)
+              .filter(name -> !name.equals(node.self().name()))
+              .collect(Collectors.toSet());
+      transport.retainPeers(peers);
+      for (String removed : Sets.difference(series.keySet(), peers)) {
+        Optional.ofNullable(series.remove(removed)).ifPresent(registry::remove);
+      }
+      for (String peer : peers) {
+        series.computeIfAbsent(peer, _ -> droppedTo(peer, transport));
+      }
+    });
   }
 
   private FunctionCounter droppedTo(String peer, TransportCounters transport) {
@@ -391,14 +390,12 @@ public final class NodeMetrics {
     List<MultiGauge.Row<?>> rows =
         node.member().stream()
             .map(RaftMember::status)
-            .<MultiGauge.Row<?>>flatMap(
-                status ->
-                    status.peers().stream()
-                        .map(
-                            peer ->
-                                MultiGauge.Row.of(
-                                    Tags.of("peer", peer.member().name()),
-                                    Math.max(0, status.lastIndex() - peer.matchIndex()))))
+            .<MultiGauge.Row<?>>flatMap(status ->
+                status.peers().stream()
+                    .map(peer ->
+                        MultiGauge.Row.of(
+                            Tags.of("peer", peer.member().name()),
+                            Math.max(0, status.lastIndex() - peer.matchIndex()))))
             .toList();
     peerLag.register(rows, true);
     return registry.scrape();

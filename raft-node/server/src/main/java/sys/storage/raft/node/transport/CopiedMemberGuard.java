@@ -60,10 +60,9 @@ public final class CopiedMemberGuard {
     }
     return there
         .filter(place -> !place.isEmpty() && !place.equals(here.get()))
-        .map(
-            place ->
-                "it runs in '%s', but this member runs in '%s': one of them has a copy of the data"
-                    .formatted(place, here.get()));
+        .map(place ->
+            "it runs in '%s', but this member runs in '%s': one of them has a copy of the data"
+                .formatted(place, here.get()));
   }
 
   /**

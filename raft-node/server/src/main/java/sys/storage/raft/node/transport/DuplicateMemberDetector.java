@@ -65,10 +65,9 @@ final class DuplicateMemberDetector {
         .filter(first -> !process.isEmpty() && !first.process.isEmpty())
         .filter(first -> !first.process.equals(process))
         .findFirst()
-        .map(
-            first ->
-                "another process runs as %s, at %s: the two have copies of one data directory. Stop the one that should not be the member"
-                    .formatted(member, first.address));
+        .map(first ->
+            "another process runs as %s, at %s: the two have copies of one data directory. Stop the one that should not be the member"
+                .formatted(member, first.address));
   }
 
   void connected(Caller caller) {

@@ -95,9 +95,8 @@ public final class PeerAuthenticator {
             handshake.to(),
             handshake.nonce());
     return secrets().stream()
-        .map(
-            secret ->
-                Hashing.hmacSha256(secret.getBytes(UTF_8)).hashString(text, UTF_8).toString());
+        .map(secret ->
+            Hashing.hmacSha256(secret.getBytes(UTF_8)).hashString(text, UTF_8).toString());
   }
 
   /** Reads the secrets again. A replacement without a common secret starts the {@link #OVERLAP}. */

@@ -94,17 +94,15 @@ final class PeerListener {
   }
 
   void routes(JavalinConfig config) {
-    config.jetty.modifyServletContextHandler(
-        context ->
-            context.setAttribute(
-                WebSocketServerComponents.WEBSOCKET_BUFFER_POOL_ATTRIBUTE, FrameBuffers.pool()));
-    config.jetty.modifyWebSocketServletFactory(
-        factory -> {
-          factory.setMaxBinaryMessageSize(MAX_FRAME_BYTES);
-          factory.setMaxFrameSize(MAX_FRAME_BYTES);
-          factory.setIdleTimeout(IDLE);
-          factory.setInputBufferSize(READ_BYTES);
-        });
+    config.jetty.modifyServletContextHandler(context ->
+        context.setAttribute(
+            WebSocketServerComponents.WEBSOCKET_BUFFER_POOL_ATTRIBUTE, FrameBuffers.pool()));
+    config.jetty.modifyWebSocketServletFactory(factory -> {
+      factory.setMaxBinaryMessageSize(MAX_FRAME_BYTES);
+      factory.setMaxFrameSize(MAX_FRAME_BYTES);
+      factory.setIdleTimeout(IDLE);
+      factory.setInputBufferSize(READ_BYTES);
+    });
     config.routes.wsBeforeUpgrade(HttpRoute.PEER.path(), this::check);
     config.routes.wsBeforeUpgrade(HttpRoute.ASK.path(), this::check);
     config.routes.ws(HttpRoute.ASK.path(), this::answerAsks);
@@ -113,58 +111,51 @@ final class PeerListener {
         ws -> {
           ws.onConnect(connection -> duplicates.connected(caller(connection)));
           ws.onClose(connection -> duplicates.disconnected(caller(connection)));
-          ws.onBinaryMessage(
-              message -> {
-                if (closeIfUnproven(message)) {
-                  return;
-                }
-                DuplicateMemberDetector.Caller caller = caller(message);
-                caller.heard();
-                if (!receive(message.data(), caller.promisedNanos())) {
-                  message.closeSession(1007, "malformed frame");
-                }
-              });
+          ws.onBinaryMessage(message -> {
+            if (closeIfUnproven(message)) {
+              return;
+            }
+            DuplicateMemberDetector.Caller caller = caller(message);
+            caller.heard();
+            if (!receive(message.data(), caller.promisedNanos())) {
+              message.closeSession(1007, "malformed frame");
+            }
+          });
           // No recovery is needed here, because the sender also sees the error and reconnects.
-          ws.onError(
-              error -> {
-                log.debug("a peer's connection broke: {}", error.error());
-                UncaughtErrors.report(error.error());
-              });
+          ws.onError(error -> {
+            log.debug("a peer's connection broke: {}", error.error());
+            UncaughtErrors.report(error.error());
+          });
         });
   }
 
   private void answerAsks(WsConfig ws) {
-    ws.onConnect(
-        asking -> {
-          if (!Objects.requireNonNull(asking.<Boolean>attribute(PINGS))) {
-            asking.session.setIdleTimeout(IDLE_WITHOUT_PINGS);
-          }
-          asking.attribute(FORWARDING, forwarded.accept(asking.session));
-        });
-    ws.onClose(
-        asking ->
-            Optional.ofNullable(asking.<ForwardedRequestHandler.Connection>attribute(FORWARDING))
-                .ifPresent(ForwardedRequestHandler.Connection::close));
-    ws.onBinaryMessage(
-        message -> {
-          if (closeIfUnproven(message)) {
-            return;
-          }
-          try {
-            Objects.requireNonNull(
-                    message.<ForwardedRequestHandler.Connection>attribute(FORWARDING))
-                .receive(message.data());
-          } catch (MalformedFrameException e) {
-            counters.malformed();
-            log.warn("malformed request from a member: {}", e.getMessage());
-            message.closeSession(1007, "malformed frame");
-          }
-        });
-    ws.onError(
-        error -> {
-          log.debug("a connection from a member broke: {}", error.error());
-          UncaughtErrors.report(error.error());
-        });
+    ws.onConnect(asking -> {
+      if (!Objects.requireNonNull(asking.<Boolean>attribute(PINGS))) {
+        asking.session.setIdleTimeout(IDLE_WITHOUT_PINGS);
+      }
+      asking.attribute(FORWARDING, forwarded.accept(asking.session));
+    });
+    ws.onClose(asking ->
+        Optional.ofNullable(asking.<ForwardedRequestHandler.Connection>attribute(FORWARDING))
+            .ifPresent(ForwardedRequestHandler.Connection::close));
+    ws.onBinaryMessage(message -> {
+      if (closeIfUnproven(message)) {
+        return;
+      }
+      try {
+        Objects.requireNonNull(message.<ForwardedRequestHandler.Connection>attribute(FORWARDING))
+            .receive(message.data());
+      } catch (MalformedFrameException e) {
+        counters.malformed();
+        log.warn("malformed request from a member: {}", e.getMessage());
+        message.closeSession(1007, "malformed frame");
+      }
+    });
+    ws.onError(error -> {
+      log.debug("a connection from a member broke: {}", error.error());
+      UncaughtErrors.report(error.error());
+    });
   }
 
   private static DuplicateMemberDetector.Caller caller(WsContext connection) {
@@ -226,15 +217,14 @@ final class PeerListener {
     }
     ClientCertificates.of(ctx.req())
         .flatMap(certificate -> strangerIn(certificate, header(ctx, HandshakeHeaders.FROM)))
-        .ifPresent(
-            why -> {
-              log.warn(
-                  "a connection from {} is refused: {}. Give each member a certificate for its own"
-                      + " host name",
-                  ctx.req().getRemoteAddr(),
-                  why);
-              throw refuse(ctx, why);
-            });
+        .ifPresent(why -> {
+          log.warn(
+              "a connection from {} is refused: {}. Give each member a certificate for its own"
+                  + " host name",
+              ctx.req().getRemoteAddr(),
+              why);
+          throw refuse(ctx, why);
+        });
     authenticate(ctx);
     String from = header(ctx, HandshakeHeaders.FROM);
     String process = header(ctx, HandshakeHeaders.PROCESS);
@@ -242,11 +232,10 @@ final class PeerListener {
     locationCheck
         .objection(Optional.ofNullable(ctx.header(HandshakeHeaders.PLACE)))
         .or(() -> duplicates.objection(from, process))
-        .ifPresent(
-            why -> {
-              warn(from, address, why);
-              throw refuse(ctx, why);
-            });
+        .ifPresent(why -> {
+          warn(from, address, why);
+          throw refuse(ctx, why);
+        });
     ctx.attribute(
         CALLER, new DuplicateMemberDetector.Caller(from, process, address, promisedNanos(ctx)));
     seen.saw(from, address);

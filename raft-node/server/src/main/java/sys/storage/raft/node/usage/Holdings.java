@@ -116,13 +116,12 @@ public final class Holdings {
       Long last = warnedNanos.get(limit.limit());
       if (last == null || now - last >= WARNING_INTERVAL.toNanos()) {
         culprit(limit)
-            .ifPresent(
-                largest -> {
-                  warnedNanos.put(limit.limit(), now);
-                  log.warn(
-                      "a limit is {} % used, and its largest holder is refused first: {}. Repair or restart that client, or give the member more memory",
-                      Math.round(100 * limit.usedRatio()), text(limit, largest));
-                });
+            .ifPresent(largest -> {
+              warnedNanos.put(limit.limit(), now);
+              log.warn(
+                  "a limit is {} % used, and its largest holder is refused first: {}. Repair or restart that client, or give the member more memory",
+                  Math.round(100 * limit.usedRatio()), text(limit, largest));
+            });
       }
     }
   }
@@ -154,17 +153,15 @@ public final class Holdings {
 
   private static List<UsageReport.NearLimit> near(String member, Stream<Allowance> limits) {
     return limits
-        .flatMap(
-            limit ->
-                culprit(limit).stream()
-                    .map(
-                        largest ->
-                            new UsageReport.NearLimit(
-                                member,
-                                limit.limit().label(),
-                                limit.usedRatio(),
-                                largest.getKey().text(),
-                                text(limit, largest))))
+        .flatMap(limit ->
+            culprit(limit).stream()
+                .map(largest ->
+                    new UsageReport.NearLimit(
+                        member,
+                        limit.limit().label(),
+                        limit.usedRatio(),
+                        largest.getKey().text(),
+                        text(limit, largest))))
         .toList();
   }
 

@@ -114,12 +114,11 @@ public final class UsageSurvey {
     limits.sort(Comparator.comparingDouble(UsageReport.NearLimit::usedRatio).reversed());
     return scan.report(
         rates.entrySet().stream()
-            .map(
-                it ->
-                    new UsageReport.Client(
-                        KeyText.of(ByteString.copyFromUtf8(it.getKey().user())),
-                        it.getKey().address(),
-                        it.getValue()))
+            .map(it ->
+                new UsageReport.Client(
+                    KeyText.of(ByteString.copyFromUtf8(it.getKey().user())),
+                    it.getKey().address(),
+                    it.getValue()))
             .sorted(Comparator.comparingDouble(UsageReport.Client::requestsPerSecond).reversed())
             .limit(rows)
             .toList(),

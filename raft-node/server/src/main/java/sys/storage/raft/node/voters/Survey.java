@@ -53,14 +53,13 @@ record Survey(SortedMap<String, NodeStatus> statuses, SortedMap<String, String> 
 
   List<String> lines() {
     var lines = new TreeMap<String, String>();
-    statuses.forEach(
-        (name, status) ->
-            lines.put(
-                name,
-                isBlank(name)
-                    ? name + " has no data"
-                    : "%s (%s) has a log up to term %d, index %d"
-                        .formatted(name, status.role(), status.lastTerm(), status.lastIndex())));
+    statuses.forEach((name, status) ->
+        lines.put(
+            name,
+            isBlank(name)
+                ? name + " has no data"
+                : "%s (%s) has a log up to term %d, index %d"
+                    .formatted(name, status.role(), status.lastTerm(), status.lastIndex())));
     silent.forEach((name, reason) -> lines.put(name, name + " does not answer: " + reason));
     return List.copyOf(lines.values());
   }
@@ -87,10 +86,9 @@ record Survey(SortedMap<String, NodeStatus> statuses, SortedMap<String, String> 
     NodeStatus best =
         survivors.stream()
             .max(BY_LOG)
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        "no voter with data answers: start one, or use a backup with raft-node restore"));
+            .orElseThrow(() ->
+                new Failure(
+                    "no voter with data answers: start one, or use a backup with raft-node restore"));
     if (majorityRuns(best.configuration().voters())
         && majorityRuns(best.configuration().outgoing())) {
       throw new Failure(
@@ -105,11 +103,10 @@ record Survey(SortedMap<String, NodeStatus> statuses, SortedMap<String, String> 
     return survivors()
         .filter(it -> it.member().name().equals(name) && BY_LOG.compare(it, best) == 0)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new Failure(
-                    "%s is not the running voter with the most complete log: start it if it is down, or pass --from=%s"
-                        .formatted(name, best.member().name())));
+        .orElseThrow(() ->
+            new Failure(
+                "%s is not the running voter with the most complete log: start it if it is down, or pass --from=%s"
+                    .formatted(name, best.member().name())));
   }
 
   private Stream<NodeStatus> survivors() {

@@ -131,11 +131,10 @@ public final class VoterChange {
   private void create(Member first) throws Failure, NotYet {
     UUID cluster =
         goal.newCluster()
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        "none of these members belongs to a cluster: also name the voters that stay,"
-                            + " or pass --create for a new, empty cluster"));
+            .orElseThrow(() ->
+                new Failure(
+                    "none of these members belongs to a cluster: also name the voters that stay,"
+                        + " or pass --create for a new, empty cluster"));
     result(
         members
             .apply(first.name())
@@ -151,11 +150,10 @@ public final class VoterChange {
         statuses.stream()
             .filter(status -> status.leader().isPresent())
             .max(Comparator.comparingLong(NodeStatus::term))
-            .orElseThrow(
-                () ->
-                    new NotYet(
-                        "no member knows a leader; a majority of the voters must be running."
-                            + " If the majority is lost for good, see raft-node recover --help"));
+            .orElseThrow(() ->
+                new NotYet(
+                    "no member knows a leader; a majority of the voters must be running."
+                        + " If the majority is lost for good, see raft-node recover --help"));
     NodeStatus leader = result(members.apply(witness.leader().orElseThrow().name()).status(true));
     requireOneCluster(List.of(witness, leader));
     return leader;

@@ -118,52 +118,50 @@ class AdminBadInputTest {
 
   static Stream<BadRequest> mistakesThatEachCallRefuses() {
     return ALL_CALLS.stream()
-        .flatMap(
-            call ->
-                Stream.of(
-                    raw(call, "").refused(400, "bad-request", "empty", "JSON object"),
-                    raw(call, "{").refused(400, "bad-request", "not valid JSON"),
-                    raw(call, "[]").refused(400, "bad-request", "JSON object"),
-                    raw(call, "null").refused(400, "bad-request", "null"),
-                    raw(call, "{\"x\":\"" + "x".repeat(70_000) + "\"}")
-                        .refused(413, "too-large", "65536"),
-                    BadRequest.of("POST", "/admin/" + call)
-                        .with("Content-Type", "text/plain")
-                        .sending(body(call).toString().getBytes(UTF_8))
-                        .refused(415, "unsupported-media-type", "text/plain", "application/json"),
-                    BadRequest.of("GET", "/admin/" + call)
-                        .refused(405, "method-not-allowed", "GET", "POST"),
-                    post(call, body -> body.put("force", true))
-                        .refused(400, "bad-request", "'force'", "clusterId"),
-                    post(call, body -> body.remove("clusterId"))
-                        .refused(400, "bad-request", "'clusterId'", "UUID"),
-                    post(call, body -> body.put("clusterId", "x"))
-                        .refused(400, "bad-request", "'clusterId'", "'x'", "UUID"),
-                    post(call, body -> body.put("clusterId", OTHER))
-                        .refused(409, "wrong-cluster", OTHER, TestCluster.ID.toString()),
-                    post(call, body -> body.remove("operatorEpoch"))
-                        .refused(400, "bad-request", "'operatorEpoch'", "whole number"),
-                    post(call, body -> body.put("operatorEpoch", "1"))
-                        .refused(400, "bad-request", "'operatorEpoch'", "whole number"),
-                    post(call, body -> body.put("operatorEpoch", 1.5))
-                        .refused(400, "bad-request", "'operatorEpoch'", "whole number"),
-                    post(call, body -> body.put("operatorEpoch", -1))
-                        .refused(400, "bad-request", "operatorEpoch -1", "0.."),
-                    post(call, body -> body.put("operatorEpoch", 0))
-                        .refused(403, "stale-operator", "epoch 0", "1")));
+        .flatMap(call ->
+            Stream.of(
+                raw(call, "").refused(400, "bad-request", "empty", "JSON object"),
+                raw(call, "{").refused(400, "bad-request", "not valid JSON"),
+                raw(call, "[]").refused(400, "bad-request", "JSON object"),
+                raw(call, "null").refused(400, "bad-request", "null"),
+                raw(call, "{\"x\":\"" + "x".repeat(70_000) + "\"}")
+                    .refused(413, "too-large", "65536"),
+                BadRequest.of("POST", "/admin/" + call)
+                    .with("Content-Type", "text/plain")
+                    .sending(body(call).toString().getBytes(UTF_8))
+                    .refused(415, "unsupported-media-type", "text/plain", "application/json"),
+                BadRequest.of("GET", "/admin/" + call)
+                    .refused(405, "method-not-allowed", "GET", "POST"),
+                post(call, body -> body.put("force", true))
+                    .refused(400, "bad-request", "'force'", "clusterId"),
+                post(call, body -> body.remove("clusterId"))
+                    .refused(400, "bad-request", "'clusterId'", "UUID"),
+                post(call, body -> body.put("clusterId", "x"))
+                    .refused(400, "bad-request", "'clusterId'", "'x'", "UUID"),
+                post(call, body -> body.put("clusterId", OTHER))
+                    .refused(409, "wrong-cluster", OTHER, TestCluster.ID.toString()),
+                post(call, body -> body.remove("operatorEpoch"))
+                    .refused(400, "bad-request", "'operatorEpoch'", "whole number"),
+                post(call, body -> body.put("operatorEpoch", "1"))
+                    .refused(400, "bad-request", "'operatorEpoch'", "whole number"),
+                post(call, body -> body.put("operatorEpoch", 1.5))
+                    .refused(400, "bad-request", "'operatorEpoch'", "whole number"),
+                post(call, body -> body.put("operatorEpoch", -1))
+                    .refused(400, "bad-request", "operatorEpoch -1", "0.."),
+                post(call, body -> body.put("operatorEpoch", 0))
+                    .refused(403, "stale-operator", "epoch 0", "1")));
   }
 
   static Stream<BadRequest> wrongConfigurationIndexes() {
     return CONDITIONAL.stream()
-        .flatMap(
-            call ->
-                Stream.of(
-                    post(call, body -> body.remove("expectedConfigurationIndex"))
-                        .refused(400, "bad-request", "'expectedConfigurationIndex'"),
-                    post(call, body -> body.put("expectedConfigurationIndex", "1"))
-                        .refused(400, "bad-request", "'expectedConfigurationIndex'"),
-                    post(call, body -> body.putNull("expectedConfigurationIndex"))
-                        .refused(400, "bad-request", "'expectedConfigurationIndex'")));
+        .flatMap(call ->
+            Stream.of(
+                post(call, body -> body.remove("expectedConfigurationIndex"))
+                    .refused(400, "bad-request", "'expectedConfigurationIndex'"),
+                post(call, body -> body.put("expectedConfigurationIndex", "1"))
+                    .refused(400, "bad-request", "'expectedConfigurationIndex'"),
+                post(call, body -> body.putNull("expectedConfigurationIndex"))
+                    .refused(400, "bad-request", "'expectedConfigurationIndex'")));
   }
 
   static Stream<BadRequest> wrongFields() {
@@ -245,16 +243,15 @@ class AdminBadInputTest {
               .toString()
               .replace(call.equals("remove-learner") ? NEW_MEMBER : "none", voter);
       cluster()
-          .assertUnchangedBy(
-              () -> {
-                var answer =
-                    raw(call, body)
-                        .refused(409, "configuration-conflict", "4711", Long.toString(actual))
-                        .checkAt(cluster().leader().adminUri());
-                JsonNode problem = Json.MAPPER.readTree(answer.body());
-                assertThat(problem.path("configuration").path("index").asLong()).isEqualTo(actual);
-                assertThat(problem.path("configuration").path("voters")).hasSize(3);
-              });
+          .assertUnchangedBy(() -> {
+            var answer =
+                raw(call, body)
+                    .refused(409, "configuration-conflict", "4711", Long.toString(actual))
+                    .checkAt(cluster().leader().adminUri());
+            JsonNode problem = Json.MAPPER.readTree(answer.body());
+            assertThat(problem.path("configuration").path("index").asLong()).isEqualTo(actual);
+            assertThat(problem.path("configuration").path("voters")).hasSize(3);
+          });
     }
   }
 
@@ -267,15 +264,13 @@ class AdminBadInputTest {
     }
     String leader = cluster().leader().adminUri().toString();
     cluster()
-        .assertUnchangedBy(
-            () -> {
-              var answer =
-                  post(call, _ -> {})
-                      .refused(421, "not-leader", cluster().leader().id().name())
-                      .checkAt(cluster().follower().adminUri());
-              assertThat(Json.MAPPER.readTree(answer.body()).path("leader").asText())
-                  .isEqualTo(leader);
-            });
+        .assertUnchangedBy(() -> {
+          var answer =
+              post(call, _ -> {})
+                  .refused(421, "not-leader", cluster().leader().id().name())
+                  .checkAt(cluster().follower().adminUri());
+          assertThat(Json.MAPPER.readTree(answer.body()).path("leader").asText()).isEqualTo(leader);
+        });
   }
 
   @ParameterizedTest
@@ -285,22 +280,20 @@ class AdminBadInputTest {
       return; // What it needs.
     }
     cluster()
-        .assertUnchangedBy(
-            () ->
-                post(call, _ -> {})
-                    .refused(409, "blank-node", "blank is blank", "bootstrap", "learner")
-                    .checkAt(cluster().blank().adminUri()));
+        .assertUnchangedBy(() ->
+            post(call, _ -> {})
+                .refused(409, "blank-node", "blank is blank", "bootstrap", "learner")
+                .checkAt(cluster().blank().adminUri()));
   }
 
   /** Else a call that comes late begins a second cluster on the disk of a successor. */
   @Test
   void aBlankNodeIsBornOnlyUnderTheIdentityThatWasSeen() throws Exception {
     cluster()
-        .assertUnchangedBy(
-            () ->
-                post("bootstrap", _ -> {})
-                    .refused(409, "wrong-member", "this member is " + cluster().blank().id())
-                    .checkAt(cluster().blank().adminUri()));
+        .assertUnchangedBy(() ->
+            post("bootstrap", _ -> {})
+                .refused(409, "wrong-member", "this member is " + cluster().blank().id())
+                .checkAt(cluster().blank().adminUri()));
   }
 
   @Test
@@ -319,18 +312,15 @@ class AdminBadInputTest {
     var admin = cluster().leader().admin();
 
     cluster()
-        .assertUnchangedBy(
-            () -> {
-              assertThat(ok(admin.bootstrap(new AdminRequest.Bootstrap(TestCluster.ID, 1, voter))))
-                  .matches(done -> done.alreadyDone());
-              assertThat(
-                      ok(
-                          admin.addLearner(
-                              new AdminRequest.AddLearner(TestCluster.ID, 1, 4711, voter))))
-                  .matches(done -> done.alreadyDone());
-              assertThat(ok(admin.commitNew(new AdminRequest.CommitNew(TestCluster.ID, 1, 4711))))
-                  .matches(done -> done.alreadyDone());
-            });
+        .assertUnchangedBy(() -> {
+          assertThat(ok(admin.bootstrap(new AdminRequest.Bootstrap(TestCluster.ID, 1, voter))))
+              .matches(done -> done.alreadyDone());
+          assertThat(
+                  ok(admin.addLearner(new AdminRequest.AddLearner(TestCluster.ID, 1, 4711, voter))))
+              .matches(done -> done.alreadyDone());
+          assertThat(ok(admin.commitNew(new AdminRequest.CommitNew(TestCluster.ID, 1, 4711))))
+              .matches(done -> done.alreadyDone());
+        });
   }
 
   @Test

@@ -106,10 +106,9 @@ class AdminSecretsTest {
     try (var cluster = cluster(2)) {
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  ok(cluster.leader().admin().status(false)).featureLevel().orElseThrow().present()
-                      == FeatureLevel.HIGHEST);
+          .until(() ->
+              ok(cluster.leader().admin().status(false)).featureLevel().orElseThrow().present()
+                  == FeatureLevel.HIGHEST);
     }
   }
 

@@ -57,9 +57,8 @@ class FaultInjectionTest extends SharedCluster {
 
   private static FaultRule[] both(List<TestNode> others) {
     return others.stream()
-        .flatMap(
-            other ->
-                Stream.of(Direction.values()).map(way -> FaultRule.drop(way, other.id().name())))
+        .flatMap(other ->
+            Stream.of(Direction.values()).map(way -> FaultRule.drop(way, other.id().name())))
         .toArray(FaultRule[]::new);
   }
 
@@ -107,23 +106,20 @@ class FaultInjectionTest extends SharedCluster {
 
     await()
         .atMost(TestCluster.PATIENCE)
-        .until(
-            () ->
-                others.stream()
-                    .map(FaultInjectionTest::status)
-                    .anyMatch(status -> status.isLeader() && status.term() > term));
+        .until(() ->
+            others.stream()
+                .map(FaultInjectionTest::status)
+                .anyMatch(status -> status.isLeader() && status.term() > term));
     await().atMost(TestCluster.PATIENCE).until(() -> !status(leader).isLeader());
     assertThat(others)
         .as("who gave the vote by which the new leader leads")
-        .anySatisfy(
-            node ->
-                assertThat(ok(node.admin().elections()).events())
-                    .anyMatch(
-                        event ->
-                            event.direction() == Direction.RECEIVE
-                                && event.granted().orElse(false)
-                                && !event.lost()
-                                && event.term() > term));
+        .anySatisfy(node ->
+            assertThat(ok(node.admin().elections()).events())
+                .anyMatch(event ->
+                    event.direction() == Direction.RECEIVE
+                        && event.granted().orElse(false)
+                        && !event.lost()
+                        && event.term() > term));
 
     heal();
     await()
@@ -146,12 +142,11 @@ class FaultInjectionTest extends SharedCluster {
     long index = status(leader).commitIndex();
     await()
         .atMost(TestCluster.PATIENCE)
-        .until(
-            () ->
-                ok(leader.admin().faults()).rules(TOKEN).getFirst().hits() > 0
-                    && status(leader).peers().stream()
-                        .filter(peer -> peer.member().name().equals(deaf.id().name()))
-                        .allMatch(NodeStatus.Peer::active));
+        .until(() ->
+            ok(leader.admin().faults()).rules(TOKEN).getFirst().hits() > 0
+                && status(leader).peers().stream()
+                    .filter(peer -> peer.member().name().equals(deaf.id().name()))
+                    .allMatch(NodeStatus.Peer::active));
     await()
         .during(THREE_ELECTION_TIMEOUTS)
         .atMost(TestCluster.PATIENCE)

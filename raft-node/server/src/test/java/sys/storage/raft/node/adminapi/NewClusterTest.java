@@ -118,10 +118,8 @@ class NewClusterTest {
       // They are a majority of the former cluster, and elect a leader of theirs.
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  List.of("n1", "n2").stream()
-                      .anyMatch(name -> status(cluster.node(name)).isLeader()));
+          .until(() ->
+              List.of("n1", "n2").stream().anyMatch(name -> status(cluster.node(name)).isLeader()));
       write(again, WRITES);
       assertThat(status(again).isLeader()).isTrue();
       assertThat(status(again).clusterId()).contains(NEW);
@@ -184,11 +182,10 @@ class NewClusterTest {
                 Http.put(former.api().resolve("/kv/k0"), "lost"),
                 Http.get(former.api().resolve("/kv/k0")),
                 Http.get(former.api().resolve("/health/ready"))))
-        .allSatisfy(
-            answer -> {
-              assertThat(answer.statusCode()).isEqualTo(503);
-              assertThat(answer.body()).contains("n0 is a former member", NEW.toString());
-            });
+        .allSatisfy(answer -> {
+          assertThat(answer.statusCode()).isEqualTo(503);
+          assertThat(answer.body()).contains("n0 is a former member", NEW.toString());
+        });
     assertThat(Http.get(former.api().resolve("/health/live")).statusCode()).isEqualTo(200);
   }
 

@@ -31,9 +31,8 @@ class ReadReplicaPromotionTest {
         cluster.addLearner(learner);
       }
 
-      assertThatThrownBy(
-              () ->
-                  cluster.reconfigure(List.of(leader, cluster.member(name + "-read-0")), List.of()))
+      assertThatThrownBy(() ->
+              cluster.reconfigure(List.of(leader, cluster.member(name + "-read-0")), List.of()))
           .hasMessageContaining(name + "-read-0 is a read replica and cannot vote");
 
       cluster.reconfigure(List.of(leader, cluster.member(name + "-1")), List.of());

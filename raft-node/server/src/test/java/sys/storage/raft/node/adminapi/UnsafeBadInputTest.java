@@ -113,19 +113,18 @@ class UnsafeBadInputTest {
 
   static Stream<Wrong> otherModes() {
     return Stream.of(SafetyMode.values())
-        .flatMap(
-            mode ->
-                Stream.of(
-                        new Wrong(
-                            SafetyMode.UNSAFE_EARLY_VOTE,
-                            json("peers", "{}")
-                                .refused(403, "forbidden", "unsafe-early-vote", mode.text())),
-                        new Wrong(
-                            SafetyMode.UNSAFE_NO_JOINT,
-                            json("configuration", "{}")
-                                .refused(403, "forbidden", "unsafe-no-joint", mode.text())))
-                    .filter(call -> call.mode() != mode)
-                    .map(call -> new Wrong(mode, call.request())));
+        .flatMap(mode ->
+            Stream.of(
+                    new Wrong(
+                        SafetyMode.UNSAFE_EARLY_VOTE,
+                        json("peers", "{}")
+                            .refused(403, "forbidden", "unsafe-early-vote", mode.text())),
+                    new Wrong(
+                        SafetyMode.UNSAFE_NO_JOINT,
+                        json("configuration", "{}")
+                            .refused(403, "forbidden", "unsafe-no-joint", mode.text())))
+                .filter(call -> call.mode() != mode)
+                .map(call -> new Wrong(mode, call.request())));
   }
 
   @ParameterizedTest

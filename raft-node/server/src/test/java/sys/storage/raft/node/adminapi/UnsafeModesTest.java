@@ -81,11 +81,10 @@ class UnsafeModesTest {
       TestNode n0 = cluster.start("n0");
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(status(n0).violations())
-                      .anyMatch(text -> text.startsWith("conflicting commit"))
-                      .anyMatch(text -> text.startsWith("truncation below commit")));
+          .untilAsserted(() ->
+              assertThat(status(n0).violations())
+                  .anyMatch(text -> text.startsWith("conflicting commit"))
+                  .anyMatch(text -> text.startsWith("truncation below commit")));
       assertThat(status(n0).mode()).isEqualTo("unsafe-early-vote");
       assertThat(Http.get(n0.api().resolve("/metrics")).body())
           .contains("raft_unsafe{mode=\"unsafe-early-vote\"} 1.0", "raft_violations_total 2.0");
@@ -219,14 +218,12 @@ class UnsafeModesTest {
       assertThat(returned.id()).isEqualTo(before);
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () -> {
-                assertThat(status(returned).violations())
-                    .anyMatch(text -> text.startsWith("lost log"));
-                assertThat(Http.get(returned.api().resolve("/kv/k?consistency=local")).statusCode())
-                    .as("it is filled again")
-                    .isEqualTo(200);
-              });
+          .untilAsserted(() -> {
+            assertThat(status(returned).violations()).anyMatch(text -> text.startsWith("lost log"));
+            assertThat(Http.get(returned.api().resolve("/kv/k?consistency=local")).statusCode())
+                .as("it is filled again")
+                .isEqualTo(200);
+          });
     }
   }
 

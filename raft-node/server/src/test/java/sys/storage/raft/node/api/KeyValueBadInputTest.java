@@ -286,11 +286,10 @@ class KeyValueBadInputTest {
   @MethodSource({"badWrites", "badSessions", "badReads", "badBatches", "badCallsOfTheSmallApi"})
   void aBadRequestIsRefusedInWordsByEachMember(BadRequest request) throws Exception {
     cluster()
-        .assertUnchangedBy(
-            () -> {
-              request.checkAt(cluster().leader().api());
-              request.checkAt(cluster().follower().api());
-            });
+        .assertUnchangedBy(() -> {
+          request.checkAt(cluster().leader().api());
+          request.checkAt(cluster().follower().api());
+        });
   }
 
   static Stream<BadRequest> callsThatABlankNodeCannotAnswer() {
@@ -305,21 +304,19 @@ class KeyValueBadInputTest {
             get("/state"),
             get("/get_all_data"),
             change("{\"key\":\"k\",\"value\":\"v\",\"action\":\"add\"}"))
-        .map(
-            call ->
-                call.refused(
-                    503, "blank-node", "blank", "belongs to no cluster", "send the request to"));
+        .map(call ->
+            call.refused(
+                503, "blank-node", "blank", "belongs to no cluster", "send the request to"));
   }
 
   @ParameterizedTest
   @MethodSource("callsThatABlankNodeCannotAnswer")
   void aBlankNodeSaysThatItIsOne(BadRequest request) throws Exception {
     cluster()
-        .assertUnchangedBy(
-            () -> {
-              HttpResponse<String> answer = request.checkAt(cluster().blank().api());
-              assertThat(answer.headers().firstValue("Retry-After")).contains("1");
-            });
+        .assertUnchangedBy(() -> {
+          HttpResponse<String> answer = request.checkAt(cluster().blank().api());
+          assertThat(answer.headers().firstValue("Retry-After")).contains("1");
+        });
   }
 
   @Test
@@ -327,15 +324,14 @@ class KeyValueBadInputTest {
     String leader = cluster().leader().api().toString();
 
     cluster()
-        .assertUnchangedBy(
-            () -> {
-              HttpResponse<String> answer =
-                  put(WRITE)
-                      .with("X-Raft-No-Forward", "true")
-                      .refused(421, "not-leader", leader)
-                      .checkAt(cluster().follower().api());
-              assertThat(answer.body()).contains("\"leader\":\"" + leader + "\"");
-            });
+        .assertUnchangedBy(() -> {
+          HttpResponse<String> answer =
+              put(WRITE)
+                  .with("X-Raft-No-Forward", "true")
+                  .refused(421, "not-leader", leader)
+                  .checkAt(cluster().follower().api());
+          assertThat(answer.body()).contains("\"leader\":\"" + leader + "\"");
+        });
   }
 
   @Test

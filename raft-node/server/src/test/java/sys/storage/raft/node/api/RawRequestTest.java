@@ -73,16 +73,15 @@ class RawRequestTest {
   void aMalformedRequestGetsAProblemResponseAndChangesNothing(String request, int status)
       throws Exception {
     cluster()
-        .assertUnchangedBy(
-            () -> {
-              for (TestNode node : new TestNode[] {cluster().leader(), cluster().follower()}) {
-                assertThat(send(node.api(), request))
-                    .startsWith("HTTP/1.1 " + status)
-                    .contains(PROBLEM)
-                    .contains("\"status\":" + status)
-                    .doesNotContain("Exception");
-              }
-            });
+        .assertUnchangedBy(() -> {
+          for (TestNode node : new TestNode[] {cluster().leader(), cluster().follower()}) {
+            assertThat(send(node.api(), request))
+                .startsWith("HTTP/1.1 " + status)
+                .contains(PROBLEM)
+                .contains("\"status\":" + status)
+                .doesNotContain("Exception");
+          }
+        });
   }
 
   /** A client makes these mistakes when it builds a URL by joining strings. */
@@ -122,12 +121,11 @@ class RawRequestTest {
     URI peers = URI.create("http://127.0.0.1:" + cluster().leader().peerUri().getPort());
 
     cluster()
-        .assertUnchangedBy(
-            () -> {
-              assertThat(Http.get(peers.resolve("/peer")).statusCode()).isBetween(400, 499);
-              assertThat(send(peers, "GET /peer" + REST + "\r\n")).startsWith("HTTP/1.1 4");
-              assertThat(send(peers, "\0\1\2\3\r\n\r\n")).startsWith("HTTP/1.1 4");
-            });
+        .assertUnchangedBy(() -> {
+          assertThat(Http.get(peers.resolve("/peer")).statusCode()).isBetween(400, 499);
+          assertThat(send(peers, "GET /peer" + REST + "\r\n")).startsWith("HTTP/1.1 4");
+          assertThat(send(peers, "\0\1\2\3\r\n\r\n")).startsWith("HTTP/1.1 4");
+        });
   }
 
   /** Sends the request, closes the sending half of the socket, and returns the whole response. */

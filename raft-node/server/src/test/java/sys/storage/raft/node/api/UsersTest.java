@@ -326,10 +326,9 @@ class UsersTest {
       var _ = cluster.leader();
       await()
           .atMost(TestCluster.PATIENCE)
-          .until(
-              () ->
-                  Http.put(node.api().resolve("/kv/a/1"), "v", "Authorization", ALICE).statusCode()
-                      == 200);
+          .until(() ->
+              Http.put(node.api().resolve("/kv/a/1"), "v", "Authorization", ALICE).statusCode()
+                  == 200);
       expect(401, Http.put(node.api().resolve("/kv/a/1"), "v"));
     }
   }

@@ -249,9 +249,8 @@ class ArchiveTest {
       String value = "v".repeat(1_000_000);
       String batch =
           Stream.of("a", "b", "k")
-              .map(
-                  key ->
-                      "{\"action\":\"put\",\"key\":\"%s\",\"value\":\"%s\"}".formatted(key, value))
+              .map(key ->
+                  "{\"action\":\"put\",\"key\":\"%s\",\"value\":\"%s\"}".formatted(key, value))
               .collect(Collectors.joining(",", "{\"operations\":[", "]}"));
       assertThat(Http.postJson(cluster.leader().api().resolve("/kv"), batch).statusCode())
           .isEqualTo(200);

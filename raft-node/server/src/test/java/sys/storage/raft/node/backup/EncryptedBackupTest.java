@@ -147,10 +147,9 @@ class EncryptedBackupTest {
         TestNode.start("n0", target, TestNode.options(), new TestNode.Addresses())) {
       await()
           .atMost(TestCluster.PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(Http.get(node.api().resolve("/kv/known-name")).body())
-                      .contains("known-value"));
+          .untilAsserted(() ->
+              assertThat(Http.get(node.api().resolve("/kv/known-name")).body())
+                  .contains("known-value"));
     }
   }
 

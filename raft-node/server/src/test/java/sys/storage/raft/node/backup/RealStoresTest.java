@@ -100,19 +100,18 @@ class RealStoresTest {
     private void awaitArchived(int revision, String value) {
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(
-                          run(
-                              command(
-                                  server,
-                                  "read-backup",
-                                  "--key-file=offline",
-                                  "--backup=" + FOLDER,
-                                  "--revision=" + revision,
-                                  "known-name")))
-                      .startsWith("exit 0")
-                      .endsWith(value + "\n"));
+          .untilAsserted(() ->
+              assertThat(
+                      run(
+                          command(
+                              server,
+                              "read-backup",
+                              "--key-file=offline",
+                              "--backup=" + FOLDER,
+                              "--revision=" + revision,
+                              "known-name")))
+                  .startsWith("exit 0")
+                  .endsWith(value + "\n"));
     }
 
     @Test
@@ -264,9 +263,8 @@ class RealStoresTest {
       server
           .container()
           .listBlobs()
-          .forEach(
-              it ->
-                  server.container().getBlobClient(it.getName()).setAccessTier(AccessTier.ARCHIVE));
+          .forEach(it ->
+              server.container().getBlobClient(it.getName()).setAccessTier(AccessTier.ARCHIVE));
 
       assertThat(backUp(server, "b")).startsWith("exit 0").contains("cold storage");
       assertThat(run(command(server, "read-backup", "--backup=" + FOLDER, "--revision=0", "none")))

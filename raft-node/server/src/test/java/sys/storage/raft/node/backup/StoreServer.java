@@ -81,18 +81,13 @@ record StoreServer(
             .credentialsProvider(credentials())
             .build()) {
       server.prepare(() -> s3.createBucket(it -> it.bucket(NAME).objectLockEnabledForBucket(true)));
-      s3.putObjectLockConfiguration(
-          it ->
-              it.bucket(NAME)
-                  .objectLockConfiguration(
-                      lock ->
-                          lock.objectLockEnabled(ObjectLockEnabled.ENABLED)
-                              .rule(
-                                  rule ->
-                                      rule.defaultRetention(
-                                          kept ->
-                                              kept.mode(ObjectLockRetentionMode.COMPLIANCE)
-                                                  .days(1)))));
+      s3.putObjectLockConfiguration(it ->
+          it.bucket(NAME)
+              .objectLockConfiguration(lock ->
+                  lock.objectLockEnabled(ObjectLockEnabled.ENABLED)
+                      .rule(rule ->
+                          rule.defaultRetention(
+                              kept -> kept.mode(ObjectLockRetentionMode.COMPLIANCE).days(1)))));
     }
     return server;
   }

@@ -52,10 +52,9 @@ class ClusterTest {
       cluster.start(leader);
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(ok(cluster.node(leader).admin().status(false)).appliedIndex())
-                      .isEqualTo(cluster.status().appliedIndex()));
+          .untilAsserted(() ->
+              assertThat(ok(cluster.node(leader).admin().status(false)).appliedIndex())
+                  .isEqualTo(cluster.status().appliedIndex()));
     }
   }
 
@@ -115,13 +114,12 @@ class ClusterTest {
 
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () -> {
-                NodeStatus status = ok(blank.admin().status(false));
-                assertThat(status.state()).isEqualTo(NodeStatus.ACTIVE);
-                assertThat(status.role()).isEqualTo("learner");
-                assertThat(status.appliedIndex()).isEqualTo(cluster.status().appliedIndex());
-              });
+          .untilAsserted(() -> {
+            NodeStatus status = ok(blank.admin().status(false));
+            assertThat(status.state()).isEqualTo(NodeStatus.ACTIVE);
+            assertThat(status.role()).isEqualTo("learner");
+            assertThat(status.appliedIndex()).isEqualTo(cluster.status().appliedIndex());
+          });
     }
   }
 

@@ -82,11 +82,10 @@ class CopiedDataTest {
         await()
             .during(Duration.ofNanos(TestNode.options().core().electionTimeoutNanos() * 8))
             .atMost(PATIENCE)
-            .until(
-                () ->
-                    status(copy).state().equals(NodeStatus.COPY)
-                        && cluster.status().peers().stream()
-                            .noneMatch(peer -> peer.member().name().equals("n0") && peer.active()));
+            .until(() ->
+                status(copy).state().equals(NodeStatus.COPY)
+                    && cluster.status().peers().stream()
+                        .noneMatch(peer -> peer.member().name().equals("n0") && peer.active()));
         assertThat(status(copy).copy()).contains(new NodeStatus.Copy("default", "staging"));
         assertThat(status(copy).clusterId()).contains(ID);
         assertThat(status(copy).lastIndex()).isPositive();

@@ -36,9 +36,8 @@ class DamagedSnapshotTest {
     node = nodes.born(disk);
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                node.process().node().view().orElseThrow().featureLevel() == FeatureLevel.HIGHEST);
+        .until(() ->
+            node.process().node().view().orElseThrow().featureLevel() == FeatureLevel.HIGHEST);
     DiskNodes.put(node, "k");
     ok(node.admin().snapshot(new AdminRequest.Snapshot(TestCluster.ID, 1)));
     file = disk.files(path -> path.startsWith("/data/snapshots")).getFirst();

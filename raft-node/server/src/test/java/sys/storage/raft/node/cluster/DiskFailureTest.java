@@ -48,12 +48,11 @@ class DiskFailureTest {
     for (int i = 0; i < 20; i++) {
       assertThat(DiskNodes.put(node, "k" + i).statusCode()).isEqualTo(200);
     }
-    disk.setFault(
-        attempted -> {
-          if (attempted.name().equals(call) && attempted.path().startsWith("/data/log")) {
-            throw new IOException(error);
-          }
-        });
+    disk.setFault(attempted -> {
+      if (attempted.name().equals(call) && attempted.path().startsWith("/data/log")) {
+        throw new IOException(error);
+      }
+    });
 
     HttpResponse<String> refused = DiskNodes.put(node, "lost");
 
@@ -111,12 +110,11 @@ class DiskFailureTest {
     var disk = new MemoryDisk();
     TestNode node = nodes.born(nodes.start(disk, Duration.ofMillis(1)));
     var bug = new IllegalStateException("a bug");
-    disk.setFault(
-        attempted -> {
-          if (attempted.path().startsWith("/data/snapshots")) {
-            throw bug;
-          }
-        });
+    disk.setFault(attempted -> {
+      if (attempted.path().startsWith("/data/snapshots")) {
+        throw bug;
+      }
+    });
     DiskNodes.put(node, "k");
 
     assertThat(nodes.impossible.get()).isSameAs(bug);
@@ -126,12 +124,11 @@ class DiskFailureTest {
   void aBootstrapThatTheDiskRefusesCanBeRepeated() throws Exception {
     var disk = new MemoryDisk();
     TestNode node = nodes.start(disk);
-    disk.setFault(
-        attempted -> {
-          if (attempted.path().startsWith("/data/log") && attempted.name().equals("sync")) {
-            throw new IOException("No space left on device");
-          }
-        });
+    disk.setFault(attempted -> {
+      if (attempted.path().startsWith("/data/log") && attempted.name().equals("sync")) {
+        throw new IOException("No space left on device");
+      }
+    });
 
     assertThat(
             node.admin()
@@ -154,12 +151,11 @@ class DiskFailureTest {
     var disk = new MemoryDisk();
     TestNode node = nodes.born(disk);
     DiskNodes.put(node, "k");
-    disk.setFault(
-        attempted -> {
-          if (attempted.path().startsWith("/data/snapshots")) {
-            throw new IOException("No space left on device");
-          }
-        });
+    disk.setFault(attempted -> {
+      if (attempted.path().startsWith("/data/snapshots")) {
+        throw new IOException("No space left on device");
+      }
+    });
     var request = new AdminRequest.Snapshot(TestCluster.ID, 1);
 
     assertThat(node.admin().snapshot(request))

@@ -80,10 +80,9 @@ class FeatureLevelTest {
         TestNode leader = cluster.start("n0");
         await()
             .atMost(PATIENCE)
-            .until(
-                () ->
-                    level(leader).orElseThrow().present()
-                        == FeatureLevel.REPLICATED_SETTINGS.number() - 1);
+            .until(() ->
+                level(leader).orElseThrow().present()
+                    == FeatureLevel.REPLICATED_SETTINGS.number() - 1);
         EtcdClient etcd = cluster.etcd(leader);
         etcd.put("short", "x".repeat(Value.MAX_BYTES_FOR_ALL));
         String longest = "x".repeat(Value.MAX_BYTES);

@@ -84,10 +84,9 @@ class FillingTest {
     String operations(int batch) {
       String value = "v".repeat(valueLength(batch));
       return IntStream.range(0, size)
-          .mapToObj(
-              operation ->
-                  "{\"action\":\"put\",\"key\":\"%s\",\"value\":\"%s\"}"
-                      .formatted(key(batch, operation), value))
+          .mapToObj(operation ->
+              "{\"action\":\"put\",\"key\":\"%s\",\"value\":\"%s\"}"
+                  .formatted(key(batch, operation), value))
           .collect(Collectors.joining(","));
     }
 

@@ -35,10 +35,9 @@ class RecoveryTest {
       assertThat(cluster.catchUp().caughtUp()).isTrue();
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(ok(learner.admin().status(false)).appliedIndex())
-                      .isEqualTo(cluster.status().appliedIndex()));
+          .untilAsserted(() ->
+              assertThat(ok(learner.admin().status(false)).appliedIndex())
+                  .isEqualTo(cluster.status().appliedIndex()));
       assertThat(Http.get(learner.api().resolve("/metrics")).body())
           .contains("raft_snapshots_installed_total 1.0");
       for (String key : new String[] {"/kv/k0", "/kv/k299"}) {
@@ -92,11 +91,10 @@ class RecoveryTest {
       for (TestNode node : cluster.nodes()) {
         await()
             .atMost(PATIENCE)
-            .until(
-                () ->
-                    Http.get(node.adminUri().resolve("/admin/state-hashes"))
-                        .body()
-                        .contains("\"index\":256"));
+            .until(() ->
+                Http.get(node.adminUri().resolve("/admin/state-hashes"))
+                    .body()
+                    .contains("\"index\":256"));
       }
       String own = Http.get(cluster.leader().adminUri().resolve("/admin/state-hashes")).body();
       String hash = own.substring(own.indexOf("\"index\":256"), own.lastIndexOf('}'));

@@ -45,10 +45,9 @@ class StateComparisonTest {
                 .formatted(follower.id().name(), leader.id().name(), HASHED_INDEX);
         await()
             .atMost(PATIENCE)
-            .untilAsserted(
-                () ->
-                    assertThat(ok(leader.admin().status(false)).violations())
-                        .containsExactly(difference));
+            .untilAsserted(() ->
+                assertThat(ok(leader.admin().status(false)).violations())
+                    .containsExactly(difference));
         int before = asked.get();
         await().atMost(PATIENCE).until(() -> asked.get() > before + 2);
         assertThat(log.messages())

@@ -78,11 +78,8 @@ final class CoordinationScript {
   /** A follower of etcd lists leases in any order. */
   private void listLeases() {
     log.begin(LeaseGrpc.getLeaseLeasesMethod(), "")
-        .next(
-            text ->
-                Arrays.stream(text.split(" leases ", -1))
-                    .sorted()
-                    .collect(Collectors.joining(" ")));
+        .next(text ->
+            Arrays.stream(text.split(" leases ", -1)).sorted().collect(Collectors.joining(" ")));
   }
 
   /** Begins a call that has to wait, and returns once the queue has the given length. */

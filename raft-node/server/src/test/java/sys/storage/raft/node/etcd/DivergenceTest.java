@@ -61,19 +61,17 @@ class DivergenceTest {
       Stream.generate(requests::next)
           .filter(request -> !(request instanceof CompactionRequest))
           .limit(200)
-          .forEach(
-              request -> {
-                client.answer(request);
-                HashKVResponse newest = hash(client, 0);
-                hashes.putIfAbsent(newest.getHashRevision(), newest.getHash());
-              });
+          .forEach(request -> {
+            client.answer(request);
+            HashKVResponse newest = hash(client, 0);
+            hashes.putIfAbsent(newest.getHashRevision(), newest.getHash());
+          });
 
       assertThat(hashes.values()).hasSizeGreaterThan(20).doesNotHaveDuplicates();
-      hashes.forEach(
-          (revision, hash) ->
-              assertThat(hash(client, revision))
-                  .returns(hash, HashKVResponse::getHash)
-                  .returns(revision, HashKVResponse::getHashRevision));
+      hashes.forEach((revision, hash) ->
+          assertThat(hash(client, revision))
+              .returns(hash, HashKVResponse::getHash)
+              .returns(revision, HashKVResponse::getHashRevision));
       client.answer(CompactionRequest.newBuilder().setRevision(10).build());
       assertThatThrownBy(() -> hash(client, 9)).hasMessageEndingWith("has been compacted");
       assertThatThrownBy(() -> hash(client, 9_999)).hasMessageEndingWith("is a future revision");

@@ -75,14 +75,13 @@ class EtcdApiTest extends SharedCluster {
     try (OutputStream out = Files.newOutputStream(file)) {
       MaintenanceGrpc.newBlockingStub(client.channel())
           .snapshot(SnapshotRequest.getDefaultInstance())
-          .forEachRemaining(
-              part -> {
-                try {
-                  part.getBlob().writeTo(out);
-                } catch (IOException e) {
-                  throw new UncheckedIOException(e);
-                }
-              });
+          .forEachRemaining(part -> {
+            try {
+              part.getBlob().writeTo(out);
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+          });
     }
     assertThat(Files.size(file) % 512).as("as etcdctl checks it").isEqualTo(32);
 
@@ -248,12 +247,11 @@ class EtcdApiTest extends SharedCluster {
         await()
             .atMost(TestCluster.PATIENCE)
             .until(() -> ok(two.node("n0").admin().status(false)).leader().isEmpty());
-        assertThatThrownBy(
-                () ->
-                    client
-                        .keys
-                        .withDeadlineAfter(200, TimeUnit.MILLISECONDS)
-                        .put(PutRequest.newBuilder().setKey(bytes("given-up")).build()))
+        assertThatThrownBy(() ->
+                client
+                    .keys
+                    .withDeadlineAfter(200, TimeUnit.MILLISECONDS)
+                    .put(PutRequest.newBuilder().setKey(bytes("given-up")).build()))
             .isInstanceOf(StatusRuntimeException.class);
         two.start("n1");
         await()

@@ -92,11 +92,10 @@ class EtcdErrorsTest {
   void everyStatusInTheSourcesHasEtcdsCode() throws IOException {
     assertThat(inSources("(?:Status\\.(\\w+)\\s*\\.withDescription|notHere)\\(\\s*" + LITERAL))
         .hasSizeGreaterThan(10)
-        .allSatisfy(
-            found -> {
-              String code = found.group(1) == null ? "UNAVAILABLE" : found.group(1);
-              assertAsInEtcd(Status.Code.valueOf(code).toStatus().withDescription(found.group(2)));
-            });
+        .allSatisfy(found -> {
+          String code = found.group(1) == null ? "UNAVAILABLE" : found.group(1);
+          assertAsInEtcd(Status.Code.valueOf(code).toStatus().withDescription(found.group(2)));
+        });
   }
 
   @Test

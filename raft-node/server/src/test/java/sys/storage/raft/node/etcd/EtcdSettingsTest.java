@@ -85,10 +85,9 @@ class EtcdSettingsTest {
           long revision = etcd.put("other", value);
           await()
               .atMost(PATIENCE)
-              .until(
-                  () ->
-                      responses.received.stream()
-                          .anyMatch(it -> it.getHeader().getRevision() == revision));
+              .until(() ->
+                  responses.received.stream()
+                      .anyMatch(it -> it.getHeader().getRevision() == revision));
         }
         assertThat(responses.received).allMatch(it -> it.getWatchId() == 2);
       }

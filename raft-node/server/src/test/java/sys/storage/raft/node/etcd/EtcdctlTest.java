@@ -225,14 +225,13 @@ public class EtcdctlTest {
     String wanted = Stream.of(keys).map(key -> name + key + ", ").toList().toString();
     await()
         .atMost(TestCluster.PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(
-                        run(
-                            address,
-                            "get %s --prefix --keys-only".formatted(name),
-                            directory,
-                            List.of()))
-                    .contains(wanted));
+        .untilAsserted(() ->
+            assertThat(
+                    run(
+                        address,
+                        "get %s --prefix --keys-only".formatted(name),
+                        directory,
+                        List.of()))
+                .contains(wanted));
   }
 }

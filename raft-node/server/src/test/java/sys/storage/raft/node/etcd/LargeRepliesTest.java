@@ -47,10 +47,9 @@ class LargeRepliesTest {
     ok(node.admin().bootstrap(new AdminRequest.Bootstrap(TestCluster.ID, 1, self)));
     await()
         .atMost(TestCluster.PATIENCE)
-        .until(
-            () ->
-                ok(node.admin().status(false)).featureLevel().orElseThrow().present()
-                    == FeatureLevel.HIGHEST);
+        .until(() ->
+            ok(node.admin().status(false)).featureLevel().orElseThrow().present()
+                == FeatureLevel.HIGHEST);
   }
 
   private static TxnRequest.Builder reads(int times, String key) {

@@ -158,10 +158,9 @@ class LockQueueTest extends SharedCluster {
       lock(client, "outage", client.grant(1_000));
       var _ =
           CompletableFuture.runAsync(
-              call.wrap(
-                  () -> {
-                    lock(client, "outage", lease);
-                  }),
+              call.wrap(() -> {
+                lock(client, "outage", lease);
+              }),
               Thread::startVirtualThread);
       await().atMost(TestCluster.PATIENCE).until(() -> !client.get(key).isEmpty());
 

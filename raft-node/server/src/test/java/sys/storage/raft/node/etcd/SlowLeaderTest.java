@@ -63,18 +63,15 @@ class SlowLeaderTest {
   private static void whileLocked(KeyValueState state, Runnable requests) {
     var writer = new Thread(() -> state.capture().close());
     await("the read lock")
-        .until(
-            () ->
-                state
-                    .readAtOnce(
-                        () -> {
-                          writer.start();
-                          await("the writer")
-                              .until(() -> writer.getState() == Thread.State.WAITING);
-                          requests.run();
-                          return Optional.of(true);
-                        })
-                    .isPresent());
+        .until(() ->
+            state
+                .readAtOnce(() -> {
+                  writer.start();
+                  await("the writer").until(() -> writer.getState() == Thread.State.WAITING);
+                  requests.run();
+                  return Optional.of(true);
+                })
+                .isPresent());
     Uninterruptibles.joinUninterruptibly(writer);
   }
 

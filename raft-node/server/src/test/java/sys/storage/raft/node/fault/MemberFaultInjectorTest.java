@@ -222,11 +222,10 @@ class MemberFaultInjectorTest {
     var disk = faults.disk(new LocalDisk());
     inject(FaultRule.slowFsync(60_000));
     var fsync =
-        new FutureTask<>(
-            () -> {
-              disk.syncDirectory(directory);
-              return true;
-            });
+        new FutureTask<>(() -> {
+          disk.syncDirectory(directory);
+          return true;
+        });
     Thread.startVirtualThread(fsync);
     await().atMost(Duration.ofSeconds(25)).until(() -> faults.injected(Kind.SLOW_FSYNC) == 1);
 

@@ -110,18 +110,17 @@ class GatewayComparisonTest {
     private String read(InputStream body) throws Exception {
       var text = new StringWriter(); // Written by another thread.
       var end = new CompletableFuture<Boolean>();
-      Thread.startVirtualThread(
-          () -> {
-            try (var reader = new InputStreamReader(body, UTF_8)) {
-              var part = new char[1 << 16];
-              for (int count = reader.read(part); count >= 0; count = reader.read(part)) {
-                text.write(part, 0, count);
-              }
-              end.complete(true);
-            } catch (IOException e) {
-              end.complete(false);
-            }
-          });
+      Thread.startVirtualThread(() -> {
+        try (var reader = new InputStreamReader(body, UTF_8)) {
+          var part = new char[1 << 16];
+          for (int count = reader.read(part); count >= 0; count = reader.read(part)) {
+            text.write(part, 0, count);
+          }
+          end.complete(true);
+        } catch (IOException e) {
+          end.complete(false);
+        }
+      });
       for (int seen = -1; seen < text.toString().length() && !end.isDone(); ) {
         seen = text.toString().length();
         var _ = end.copy().completeOnTimeout(false, SILENCE_MILLIS, TimeUnit.MILLISECONDS).get();

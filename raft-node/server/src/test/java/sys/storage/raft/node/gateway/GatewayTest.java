@@ -349,13 +349,12 @@ class GatewayTest extends SharedCluster {
     var method = KVGrpc.getTxnMethod();
     var broken = method.toBuilder(raw, method.getResponseMarshaller()).build();
     try (var log = new LogWatch()) {
-      assertThatThrownBy(
-              () ->
-                  ClientCalls.blockingUnaryCall(
-                      cluster().etcd(follower()).channel(),
-                      broken,
-                      CallOptions.DEFAULT,
-                      new byte[] {-1, -1, -1}))
+      assertThatThrownBy(() ->
+              ClientCalls.blockingUnaryCall(
+                  cluster().etcd(follower()).channel(),
+                  broken,
+                  CallOptions.DEFAULT,
+                  new byte[] {-1, -1, -1}))
           .isInstanceOfSatisfying(
               StatusRuntimeException.class,
               refused -> {

@@ -144,15 +144,14 @@ class GatewayWebSocketTest extends SharedCluster {
             "syntax error",
             watch("k".repeat(13_000)),
             "exceeds 16384 bytes")
-        .forEach(
-            (message, error) -> {
-              try (var socket = open("/v3/watch")) {
-                socket.send(message);
+        .forEach((message, error) -> {
+          try (var socket = open("/v3/watch")) {
+            socket.send(message);
 
-                assertThat(socket.next()).startsWith("{\"error\":{\"code\":3").contains(error);
-                assertThat(socket.next()).isEqualTo(GatewaySocket.CLOSED);
-              }
-            });
+            assertThat(socket.next()).startsWith("{\"error\":{\"code\":3").contains(error);
+            assertThat(socket.next()).isEqualTo(GatewaySocket.CLOSED);
+          }
+        });
   }
 
   @Test

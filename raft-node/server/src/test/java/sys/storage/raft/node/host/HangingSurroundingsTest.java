@@ -69,12 +69,11 @@ class HangingSurroundingsTest {
     Files.createFile(root.resolve("touched"));
     await("the directories that members are known to use")
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              serve();
-              return touchedDirectories()
-                  .containsAll(Stream.of("tls", "secrets", "tmp").map(root::resolve).toList());
-            });
+        .until(() -> {
+          serve();
+          return touchedDirectories()
+              .containsAll(Stream.of("tls", "secrets", "tmp").map(root::resolve).toList());
+        });
     return Stream.concat(
         touchedDirectories().stream()
             .map(it -> DynamicTest.dynamicTest(it.toString(), () -> hang(it))),
@@ -106,15 +105,14 @@ class HangingSurroundingsTest {
     for (RealNode member : members) {
       await("dropped lines")
           .atMost(PATIENCE)
-          .until(
-              () -> {
-                for (int i = 0; i < 500; i++) {
-                  get(member, "/kv/k?consistency=local");
-                }
-                return Pattern.compile("(?m)^raft_dropped_log_lines_total\\S* [1-9]")
-                    .matcher(get(member, "/metrics"))
-                    .find();
-              });
+          .until(() -> {
+            for (int i = 0; i < 500; i++) {
+              get(member, "/kv/k?consistency=local");
+            }
+            return Pattern.compile("(?m)^raft_dropped_log_lines_total\\S* [1-9]")
+                .matcher(get(member, "/metrics"))
+                .find();
+          });
     }
     serve();
 
@@ -130,11 +128,10 @@ class HangingSurroundingsTest {
 
     shell("kill -CONT $(cat readers)");
     await()
-        .until(
-            () -> {
-              get(members.getLast(), "/status");
-              return members.getLast().output().contains("log lines were dropped");
-            });
+        .until(() -> {
+          get(members.getLast(), "/status");
+          return members.getLast().output().contains("log lines were dropped");
+        });
   }
 
   /** Each new leader gets new connections, and a large request needs a temporary file. */
@@ -142,24 +139,22 @@ class HangingSurroundingsTest {
     for (RealNode member : members) {
       await("service by " + member.api())
           .atMost(PATIENCE)
-          .untilAsserted(
-              () -> {
-                var target = Optional.of(ok(admin(member).status(false)).member());
-                for (RealNode any : members) {
-                  var _ =
-                      admin(any)
-                          .transferLeader(
-                              new AdminRequest.TransferLeader(TestCluster.ID, 1, target));
-                }
-                assertThat(ok(admin(member).status(true)).isLeader()).isTrue();
-                for (RealNode any : members) {
-                  assertThat(Http.put(any.api().resolve("/kv/k"), "v").statusCode()).isEqualTo(200);
-                  assertThat(Http.postJson(any.api().resolve("/kv"), LARGE_BATCH).statusCode())
-                      .isEqualTo(200);
-                  get(any, "/health/ready");
-                }
-                get(member, "/metrics");
-              });
+          .untilAsserted(() -> {
+            var target = Optional.of(ok(admin(member).status(false)).member());
+            for (RealNode any : members) {
+              var _ =
+                  admin(any)
+                      .transferLeader(new AdminRequest.TransferLeader(TestCluster.ID, 1, target));
+            }
+            assertThat(ok(admin(member).status(true)).isLeader()).isTrue();
+            for (RealNode any : members) {
+              assertThat(Http.put(any.api().resolve("/kv/k"), "v").statusCode()).isEqualTo(200);
+              assertThat(Http.postJson(any.api().resolve("/kv"), LARGE_BATCH).statusCode())
+                  .isEqualTo(200);
+              get(any, "/health/ready");
+            }
+            get(member, "/metrics");
+          });
     }
   }
 

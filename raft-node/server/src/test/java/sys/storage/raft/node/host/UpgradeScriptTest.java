@@ -17,18 +17,18 @@ import sys.storage.harness.fixtures.MemberLauncher;
 class UpgradeScriptTest {
   private static final String MACHINE =
       """
-   set -e
-   mkdir -p installed new/bin new/lib new/examples/systemd
-   cp "$0/examples/systemd/upgrade.sh" new/examples/systemd
-   for program in raft-node start-cache systemctl; do
-     printf '#!/bin/sh\\necho "$1" >>calls; [ "$1" != "$FAILING" ]\\n' >new/bin/$program
-   done
-   chmod +x new/bin/*
-   touch calls member.env new/lib/a.jar
-   (cd new && cksum lib/a.jar >lib/checksums)
-   [ "$1" != archive ] || echo damage >new/lib/a.jar
-   FAILING=$1 PATH=$PWD/new/bin:$PATH new/examples/systemd/upgrade.sh "$PWD/installed" member.env
-   """;
+      set -e
+      mkdir -p installed new/bin new/lib new/examples/systemd
+      cp "$0/examples/systemd/upgrade.sh" new/examples/systemd
+      for program in raft-node start-cache systemctl; do
+        printf '#!/bin/sh\\necho "$1" >>calls; [ "$1" != "$FAILING" ]\\n' >new/bin/$program
+      done
+      chmod +x new/bin/*
+      touch calls member.env new/lib/a.jar
+      (cd new && cksum lib/a.jar >lib/checksums)
+      [ "$1" != archive ] || echo damage >new/lib/a.jar
+      FAILING=$1 PATH=$PWD/new/bin:$PATH new/examples/systemd/upgrade.sh "$PWD/installed" member.env
+      """;
 
   @ParameterizedTest
   @CsvSource({

@@ -39,11 +39,10 @@ class BudgetedThreadPoolTest {
     pool.start();
     try {
       for (int i = 0; i < TASKS; i++) {
-        pool.execute(
-            () -> {
-              running.add(Thread.currentThread());
-              var _ = end.join();
-            });
+        pool.execute(() -> {
+          running.add(Thread.currentThread());
+          var _ = end.join();
+        });
       }
       await().atMost(Duration.ofSeconds(10)).until(() -> running.size() == TASKS);
       assertThat(running).filteredOn(thread -> !thread.isVirtual()).hasSize(5);

@@ -44,13 +44,11 @@ class DirectBodyWriterTest {
     byte[] source = Values.random(new Random(1), bytes);
 
     byte[] body =
-        get(
-            ctx ->
-                DirectBodyWriter.write(
-                    ctx,
-                    200_000,
-                    (target, at) ->
-                        target.put(source, at, Math.min(target.remaining(), bytes - at))));
+        get(ctx ->
+            DirectBodyWriter.write(
+                ctx,
+                200_000,
+                (target, at) -> target.put(source, at, Math.min(target.remaining(), bytes - at))));
 
     assertThat(body).isEqualTo(Arrays.copyOf(source, Math.min(bytes, 200_000)));
   }

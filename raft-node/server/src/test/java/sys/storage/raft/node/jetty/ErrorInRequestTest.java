@@ -56,10 +56,9 @@ class ErrorInRequestTest {
   @Test
   void anErrorInAHandlerIsReported() throws Exception {
     var error = new NoClassDefFoundError("gone");
-    request(
-        () -> {
-          throw error;
-        });
+    request(() -> {
+      throw error;
+    });
     assertThat(heard.get()).isSameAs(error);
   }
 

@@ -292,13 +292,12 @@ class HttpPortTest {
     await()
         .pollInterval(Duration.ofSeconds(1))
         .atMost(Duration.ofMinutes(2))
-        .until(
-            () -> {
-              for (int i = 0; i < slow.size(); i++) {
-                trickle(slow.get(i), drops.get(i));
-              }
-              return slow.stream().allMatch(client -> client.socket().isClosed());
-            });
+        .until(() -> {
+          for (int i = 0; i < slow.size(); i++) {
+            trickle(slow.get(i), drops.get(i));
+          }
+          return slow.stream().allMatch(client -> client.socket().isClosed());
+        });
   }
 
   private static void trickle(Client client, String drop) throws IOException {

@@ -55,11 +55,10 @@ class InlineWebSocketConnectorTest {
               config.routes.ws(
                   "/stream",
                   ws ->
-                      ws.onBinaryMessage(
-                          frame ->
-                              take(
-                                  String.valueOf(frame.queryParam("sender")),
-                                  frame.data().remaining()))));
+                      ws.onBinaryMessage(frame ->
+                          take(
+                              String.valueOf(frame.queryParam("sender")),
+                              frame.data().remaining()))));
 
   private void take(String sender, int bytes) throws InterruptedException {
     onReadingThread.add(Invocable.isNonBlockingInvocation());
@@ -88,11 +87,10 @@ class InlineWebSocketConnectorTest {
             .join();
     onReadingThread.clear();
     await()
-        .until(
-            () -> {
-              send(socket, SMALL);
-              return onReadingThread.take();
-            });
+        .until(() -> {
+          send(socket, SMALL);
+          return onReadingThread.take();
+        });
     return socket;
   }
 

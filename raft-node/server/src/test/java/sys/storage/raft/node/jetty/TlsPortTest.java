@@ -137,15 +137,14 @@ class TlsPortTest {
     await()
         .atMost(PATIENCE)
         .pollInterval(Duration.ofSeconds(1))
-        .until(
-            () -> {
-              try {
-                client.getOutputStream().write(0);
-                return false;
-              } catch (IOException e) {
-                return true;
-              }
-            });
+        .until(() -> {
+          try {
+            client.getOutputStream().write(0);
+            return false;
+          } catch (IOException e) {
+            return true;
+          }
+        });
     assertThat(System.nanoTime() - begun)
         .isGreaterThan(TlsConnectionFactory.HANDSHAKE_TIME.toNanos());
   }

@@ -63,10 +63,9 @@ final class Accounts {
   }
 
   void addIntruderAsRoot() {
-    change(
-        auth ->
-            auth.userAdd(
-                AuthUserAddRequest.newBuilder().setName(INTRUDER).setPassword(INTRUDER).build()));
+    change(auth ->
+        auth.userAdd(
+            AuthUserAddRequest.newBuilder().setName(INTRUDER).setPassword(INTRUDER).build()));
   }
 
   void removeIntruder() {

@@ -63,17 +63,16 @@ final class EventLog {
   synchronized void verify() {
     assertThat(readings.keySet()).as("the revisions of responses").isSubsetOf(revisions.keySet());
     var state = new TreeMap<String, KeyValue>();
-    revisions.forEach(
-        (revision, events) -> {
-          events.forEach(event -> apply(event, state));
-          for (Reading reading : readings.getOrDefault(revision, List.of())) {
-            String prefix = reading.prefix();
-            requireSame(
-                "a read of '%s' at revision %d".formatted(prefix, revision),
-                reading.keys(),
-                List.copyOf(state.subMap(prefix, prefix + "~").values()));
-          }
-        });
+    revisions.forEach((revision, events) -> {
+      events.forEach(event -> apply(event, state));
+      for (Reading reading : readings.getOrDefault(revision, List.of())) {
+        String prefix = reading.prefix();
+        requireSame(
+            "a read of '%s' at revision %d".formatted(prefix, revision),
+            reading.keys(),
+            List.copyOf(state.subMap(prefix, prefix + "~").values()));
+      }
+    });
   }
 
   /** Names only the first difference, because the lists are long. */

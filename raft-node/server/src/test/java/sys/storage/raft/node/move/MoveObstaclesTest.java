@@ -148,60 +148,57 @@ class MoveObstaclesTest {
   @CsvSource({"false, false, false", "false, true, true", "true, true, false", "true, true, true"})
   void anotherHistoryLeavesTheCopyAlone(boolean restored, boolean unseen, boolean compacted)
       throws Exception {
-    following(
-        stores -> {
-          for (int i = 0; i < 70; i++) {
-            stores.clients.put("key-" + i);
-          }
-          new Hazards(stores).replaceEtcd(restored, unseen, compacted);
-          assertThat(stores.run(0, "compare")).contains("72 keys");
-        });
+    following(stores -> {
+      for (int i = 0; i < 70; i++) {
+        stores.clients.put("key-" + i);
+      }
+      new Hazards(stores).replaceEtcd(restored, unseen, compacted);
+      assertThat(stores.run(0, "compare")).contains("72 keys");
+    });
   }
 
   /** The smaller deletion fits into one response of the watch, and the larger needs a snapshot. */
   @ParameterizedTest
   @ValueSource(ints = {60_000, 150_000})
   void aRangeDeletionCostsEtcdLittle(int keys) throws Exception {
-    following(
-        stores -> {
-          Endpoints etcd = stores.clients.endpoints;
-          for (int first = 0; first < keys; first += 125) {
-            var txn = TxnRequest.newBuilder();
-            for (int i = first; i < first + 125; i++) {
-              txn.addSuccessBuilder()
-                  .getRequestPutBuilder()
-                  .setKey(bytes("registry/%023d".formatted(i)));
-            }
-            etcd.insist("a transaction", it -> KVGrpc.newBlockingStub(it).txn(txn.build()));
-          }
-          stores.awaitCopy(stores.clients.put("filled"));
-          Duration before = stores.etcd.cpuTime();
-          stores.awaitCopy(delete(etcd, "registry/"));
-          stores.awaitCopy(stores.clients.put("deleted"));
+    following(stores -> {
+      Endpoints etcd = stores.clients.endpoints;
+      for (int first = 0; first < keys; first += 125) {
+        var txn = TxnRequest.newBuilder();
+        for (int i = first; i < first + 125; i++) {
+          txn.addSuccessBuilder()
+              .getRequestPutBuilder()
+              .setKey(bytes("registry/%023d".formatted(i)));
+        }
+        etcd.insist("a transaction", it -> KVGrpc.newBlockingStub(it).txn(txn.build()));
+      }
+      stores.awaitCopy(stores.clients.put("filled"));
+      Duration before = stores.etcd.cpuTime();
+      stores.awaitCopy(delete(etcd, "registry/"));
+      stores.awaitCopy(stores.clients.put("deleted"));
 
-          Duration used = stores.etcd.cpuTime().minus(before);
-          System.out.printf(
-              "move: three members of etcd used %d ms to delete %d keys and have that copied%n",
-              used.toMillis(), keys);
-          assertThat(used).isLessThan(Duration.ofMillis(keys / 8));
-        });
+      Duration used = stores.etcd.cpuTime().minus(before);
+      System.out.printf(
+          "move: three members of etcd used %d ms to delete %d keys and have that copied%n",
+          used.toMillis(), keys);
+      assertThat(used).isLessThan(Duration.ofMillis(keys / 8));
+    });
   }
 
   @Test
   void aBacklogOfLargeValuesNeedsNoSnapshot() throws Exception {
-    following(
-        stores -> {
-          stores.members.killAll();
-          for (int i = 0; i < 20; i++) {
-            stores.clients.endpoints.put("large", 1 << 20);
-          }
-          long before = snapshotsSent(stores.site);
-          stores.members.startAll();
-          stores.awaitCopy(stores.clients.put("next"));
-          stores.awaitCopy(stores.clients.put("last"));
+    following(stores -> {
+      stores.members.killAll();
+      for (int i = 0; i < 20; i++) {
+        stores.clients.endpoints.put("large", 1 << 20);
+      }
+      long before = snapshotsSent(stores.site);
+      stores.members.startAll();
+      stores.awaitCopy(stores.clients.put("next"));
+      stores.awaitCopy(stores.clients.put("last"));
 
-          assertThat(snapshotsSent(stores.site)).isPositive().isEqualTo(before);
-        });
+      assertThat(snapshotsSent(stores.site)).isPositive().isEqualTo(before);
+    });
   }
 
   private static long snapshotsSent(Site site) throws IOException {
@@ -212,36 +209,35 @@ class MoveObstaclesTest {
 
   @Test
   void aProxyIsRefusedBeforeWritesStop() throws Exception {
-    following(
-        stores -> {
-          String host = stores.site.hosts.getFirst();
-          String address = host + ":" + FreePorts.next();
-          Process proxy =
-              stores.site.launch(
-                  "proxy",
-                  List.of(
-                      RealEtcd.program().toString(),
-                      "grpc-proxy",
-                      "start",
-                      "--endpoints=" + host + ":" + stores.etcd.port,
-                      "--listen-addr=" + address,
-                      "--advertise-client-url=" + address,
-                      "--data-dir=" + stores.site.directory.resolve("proxy")));
-          try {
-            stores.site.run(
-                Stores.etcdutl().resolveSibling("etcdctl"),
-                List.of("--endpoints=" + address, "--command-timeout=40s"),
-                "get",
-                "first");
-            var _ = stores.run(0, "follow", "--endpoints=" + address);
-            stores.awaitCopy(stores.clients.put("through-the-proxy"));
+    following(stores -> {
+      String host = stores.site.hosts.getFirst();
+      String address = host + ":" + FreePorts.next();
+      Process proxy =
+          stores.site.launch(
+              "proxy",
+              List.of(
+                  RealEtcd.program().toString(),
+                  "grpc-proxy",
+                  "start",
+                  "--endpoints=" + host + ":" + stores.etcd.port,
+                  "--listen-addr=" + address,
+                  "--advertise-client-url=" + address,
+                  "--data-dir=" + stores.site.directory.resolve("proxy")));
+      try {
+        stores.site.run(
+            Stores.etcdutl().resolveSibling("etcdctl"),
+            List.of("--endpoints=" + address, "--command-timeout=40s"),
+            "get",
+            "first");
+        var _ = stores.run(0, "follow", "--endpoints=" + address);
+        stores.awaitCopy(stores.clients.put("through-the-proxy"));
 
-            assertThat(stores.run(1, "switch")).contains(address + " is etcd's gRPC proxy");
-            assertThat(stores.clients.endpoints.alarms()).isEmpty();
-          } finally {
-            proxy.destroyForcibly();
-          }
-        });
+        assertThat(stores.run(1, "switch")).contains(address + " is etcd's gRPC proxy");
+        assertThat(stores.clients.endpoints.alarms()).isEmpty();
+      } finally {
+        proxy.destroyForcibly();
+      }
+    });
   }
 
   @Test
@@ -267,33 +263,30 @@ class MoveObstaclesTest {
 
   @Test
   void aForcedSwitchFinishesWhenEtcdIsLost() throws Exception {
-    following(
-        stores -> {
-          stores.etcd.killAll();
-          stores.awaitState(Copying.DISCONNECTED, "");
-          assertThat(stores.run(0, "switch", "--force")).contains("lack any later write");
-        });
+    following(stores -> {
+      stores.etcd.killAll();
+      stores.awaitState(Copying.DISCONNECTED, "");
+      assertThat(stores.run(0, "switch", "--force")).contains("lack any later write");
+    });
   }
 
   @Test
   void followingAddsNoLogEntriesWhereTheyAreHarmful() throws Exception {
     assumeTrue(RealEtcd.isBefore("3.5.5") && !RealEtcd.isBefore("3.5.3"));
-    following(
-        stores -> {
-          LongSupplier index =
-              () ->
-                  stores
-                      .clients
-                      .endpoints
-                      .call(
-                          it ->
-                              MaintenanceGrpc.newBlockingStub(it)
-                                  .status(StatusRequest.getDefaultInstance()))
-                      .getRaftIndex();
-          long before = index.getAsLong();
-          Thread.sleep(Duration.ofSeconds(35)); // Several polls, and one repetition of the check.
-          assertThat(index.getAsLong()).isEqualTo(before);
-        });
+    following(stores -> {
+      LongSupplier index =
+          () ->
+              stores
+                  .clients
+                  .endpoints
+                  .call(it ->
+                      MaintenanceGrpc.newBlockingStub(it)
+                          .status(StatusRequest.getDefaultInstance()))
+                  .getRaftIndex();
+      long before = index.getAsLong();
+      Thread.sleep(Duration.ofSeconds(35)); // Several polls, and one repetition of the check.
+      assertThat(index.getAsLong()).isEqualTo(before);
+    });
   }
 
   private static long delete(Endpoints etcd, String prefix) {

@@ -29,13 +29,12 @@ final class RunningCommand implements AutoCloseable {
     CommandLine program = Main.commandLine(all);
     BackupCommands.addTo(program, all);
     program.setOut(writer).setErr(writer);
-    program.setExecutionExceptionHandler(
-        (failure, _, _) -> {
-          if (failure instanceof InterruptedException) {
-            return 130;
-          }
-          throw failure;
-        });
+    program.setExecutionExceptionHandler((failure, _, _) -> {
+      if (failure instanceof InterruptedException) {
+        return 130;
+      }
+      throw failure;
+    });
     thread = Thread.ofPlatform().daemon().start(() -> exitCode.set(program.execute(all)));
   }
 

@@ -91,12 +91,11 @@ abstract class Servers implements Closeable {
     var report =
         process
             .onExit()
-            .thenRun(
-                () -> {
-                  if (processes.containsValue(process)) {
-                    site.journal.fail(exited);
-                  }
-                });
+            .thenRun(() -> {
+              if (processes.containsValue(process)) {
+                site.journal.fail(exited);
+              }
+            });
     return () -> {
       report.cancel(false);
       process.destroyForcibly().onExit().join();

@@ -74,10 +74,9 @@ class ClusterPageTest {
               it ->
                   hasAll(it, 3, "LEADER")
                       && members(it)
-                          .allMatch(
-                              member ->
-                                  member.get("log").toString().contains("\"colour\"")
-                                      && member.get("log").toString().contains("\"green\"")));
+                          .allMatch(member ->
+                              member.get("log").toString().contains("\"colour\"")
+                                  && member.get("log").toString().contains("\"green\"")));
       assertThat(event.at("/frame/claims")).hasSize(1);
       assertThat(event.at("/frame/claims/0/majorities/0/agree")).hasSize(3);
       assertThat(event.at("/frame/claims/0/majorities/0/reached").asBoolean()).isTrue();

@@ -92,11 +92,9 @@ class InspectionCommandsTest {
       await().until(() -> Instant.now().isAfter(moment.plusMillis(200)));
       long deleted = store.delete("orders", "/k/");
       assertThat(store.run("changes /k/ --json --since=" + moment).json()).hasSize(1_200);
-      assertThatThrownBy(
-              () ->
-                  InspectionGrpc.newBlockingStub(store.as("root"))
-                      .changes(
-                          ChangesRequest.newBuilder().setRevision(deleted).setOffset(7).build()))
+      assertThatThrownBy(() ->
+              InspectionGrpc.newBlockingStub(store.as("root"))
+                  .changes(ChangesRequest.newBuilder().setRevision(deleted).setOffset(7).build()))
           .hasMessageContaining("issued this offset");
       store.put("/k/1", "later");
       String rewind = "rewind /k/ --time=" + moment;

@@ -203,13 +203,10 @@ class InspectionJudgeTest {
             .json();
     assertThat(
             listed.stream()
-                .map(
-                    line ->
-                        Stream.of("revision", "change", "key", "value", "user")
-                            .map(
-                                field ->
-                                    line.path(field).asText().replace("lease-ended", "deleted"))
-                            .toList()))
+                .map(line ->
+                    Stream.of("revision", "change", "key", "value", "user")
+                        .map(field -> line.path(field).asText().replace("lease-ended", "deleted"))
+                        .toList()))
         .containsExactlyElementsOf(expected);
   }
 

@@ -46,10 +46,9 @@ class TenantsTest {
         var keys = KVGrpc.newBlockingStub(store.as("orders", store.cluster.etcd(member).channel()));
         assertThatThrownBy(() -> keys.put(PutRequest.newBuilder().setKey(bytes("é/new")).build()))
             .hasMessage("RESOURCE_EXHAUSTED: etcdserver: mvcc: database space exceeded")
-            .satisfies(
-                it ->
-                    assertThat(String.valueOf(Status.trailersFromThrowable(it)))
-                        .contains("/' would exceed its quota, with 101 of 100 keys"));
+            .satisfies(it ->
+                assertThat(String.valueOf(Status.trailersFromThrowable(it)))
+                    .contains("/' would exceed its quota, with 101 of 100 keys"));
         var response = Http.put(member.api().resolve("/kv/%C3%A9/new"), "v", "Authorization", ROOT);
         assertThat(response.statusCode()).isEqualTo(507);
         assertThat(response.body()).contains("database space exceeded", "'é/'");

@@ -147,11 +147,10 @@ final class StrictClients implements AutoCloseable {
 
   /** Waits until every client has had further successes. */
   void awaitProgress() {
-    successes.forEach(
-        (name, count) -> {
-          long wanted = count.get() + 2L * members.size();
-          await(name).atMost(PATIENCE).until(() -> count.get() >= wanted || !failures.isEmpty());
-        });
+    successes.forEach((name, count) -> {
+      long wanted = count.get() + 2L * members.size();
+      await(name).atMost(PATIENCE).until(() -> count.get() >= wanted || !failures.isEmpty());
+    });
   }
 
   long successes(String client) {

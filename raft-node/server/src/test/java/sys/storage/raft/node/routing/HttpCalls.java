@@ -25,7 +25,8 @@ final class HttpCalls {
       List.of("{\"value\":\"x\"}", "{\"valueBase64\":\"AP8=\"}", "\0\377raw", "");
   private static final String BATCH =
       """
-      {"operations":[{"action":"put","key":"a/1","value":"batch"},{"action":"delete","key":"b"}]}""";
+      {"operations":[{"action":"put","key":"a/1","value":"batch"},{"action":"delete","key":"b"}]}\
+      """;
   private static final UUID SOME_ID = new UUID(1, 1);
 
   private final Random random;

@@ -155,11 +155,8 @@ class LeaderFaultsTest {
       succeed(follower, "LeaseGrant ID: 7 TTL: 1");
       await("the expiry")
           .atMost(PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(call(follower, "LeaseLeases"))
-                      .startsWith("OK")
-                      .doesNotContain("leases"));
+          .untilAsserted(() ->
+              assertThat(call(follower, "LeaseLeases")).startsWith("OK").doesNotContain("leases"));
     }
   }
 
@@ -210,23 +207,21 @@ class LeaderFaultsTest {
 
       await("a new leader")
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  member
-                      .process()
-                      .node()
-                      .view()
-                      .orElseThrow()
-                      .status()
-                      .leader()
-                      .filter(it -> !it.equals(frozen.id()))
-                      .isPresent());
+          .until(() ->
+              member
+                  .process()
+                  .node()
+                  .view()
+                  .orElseThrow()
+                  .status()
+                  .leader()
+                  .filter(it -> !it.equals(frozen.id()))
+                  .isPresent());
       await("the end of all waits")
           .atMost(Duration.ofMillis(1_500))
-          .until(
-              () ->
-                  Stream.of(grpcWrite, httpWrite, renewal, timeToLive, grpcRead, httpRead)
-                      .allMatch(Future::isDone));
+          .until(() ->
+              Stream.of(grpcWrite, httpWrite, renewal, timeToLive, grpcRead, httpRead)
+                  .allMatch(Future::isDone));
 
       assertThat(renewal.get()).contains("\"TTL\":\"600\"");
       assertThat(timeToLive.get()).contains("\"grantedTTL\":\"600\"");

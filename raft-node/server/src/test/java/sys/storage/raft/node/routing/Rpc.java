@@ -53,9 +53,8 @@ record Rpc(Descriptors.MethodDescriptor method, DynamicMessage request) {
 
   String overGrpc(EtcdClient client, Map<String, String> headers) throws Exception {
     var metadata = new Metadata();
-    headers.forEach(
-        (name, value) ->
-            metadata.put(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER), value));
+    headers.forEach((name, value) ->
+        metadata.put(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER), value));
     Channel channel =
         ClientInterceptors.intercept(
             client.channel(), MetadataUtils.newAttachHeadersInterceptor(metadata));

@@ -52,16 +52,15 @@ class GrpcProtocolTest extends SharedCluster {
         "grpc_server_handled_total{grpc_code=\"%s\",grpc_method=\"%s\"".formatted(code, method);
     await()
         .atMost(TestCluster.PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(
-                        metrics()
-                            .lines()
-                            .filter(line -> line.startsWith(series))
-                            .filter(line -> !line.contains("grpc.health")))
-                    .singleElement()
-                    .asString()
-                    .endsWith(" " + calls + ".0"));
+        .untilAsserted(() ->
+            assertThat(
+                    metrics()
+                        .lines()
+                        .filter(line -> line.startsWith(series))
+                        .filter(line -> !line.contains("grpc.health")))
+                .singleElement()
+                .asString()
+                .endsWith(" " + calls + ".0"));
   }
 
   @ParameterizedTest
@@ -208,12 +207,11 @@ class GrpcProtocolTest extends SharedCluster {
                   .formatted(stream.socket().getPort(), stream.socket().getLocalPort()));
       await()
           .atMost(TestCluster.PATIENCE)
-          .untilAsserted(
-              () -> {
-                Matcher found = timer.matcher(sockets("tcp") + sockets("tcp6"));
-                assertThat(found.find()).isTrue();
-                assertThat(Long.parseLong(found.group(1), 16)).isLessThanOrEqualTo(3_000);
-              });
+          .untilAsserted(() -> {
+            Matcher found = timer.matcher(sockets("tcp") + sockets("tcp6"));
+            assertThat(found.find()).isTrue();
+            assertThat(Long.parseLong(found.group(1), 16)).isLessThanOrEqualTo(3_000);
+          });
     }
   }
 

@@ -129,12 +129,10 @@ class NodeSettingsTest {
     Main.commandLine().getCommandSpec().options().stream()
         .map(option -> option.longestName())
         .filter(name -> !List.of("--help", "--version", "--single").contains(name))
-        .forEach(
-            name ->
-                assertThat(ended.out())
-                    .contains(
-                        name,
-                        "RAFT" + name.substring(1).replace('-', '_').toUpperCase(Locale.ROOT)));
+        .forEach(name ->
+            assertThat(ended.out())
+                .contains(
+                    name, "RAFT" + name.substring(1).replace('-', '_').toUpperCase(Locale.ROOT)));
     assertThat(ended.out()).contains("--single", "Exit codes", "SIGTERM", "storage failed");
     assertThat(run("--version").out()).startsWith("raft-node 0");
   }

@@ -136,11 +136,10 @@ class PromotionTest {
 
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  lineage(primary)
-                      .standbys()
-                      .hasCalled(calling.cluster().id(), primary.cluster().status().term()));
+          .until(() ->
+              lineage(primary)
+                  .standbys()
+                  .hasCalled(calling.cluster().id(), primary.cluster().status().term()));
       assertThat(lineage(primary).awaitsStandbyIn(returned.status().term())).isTrue();
       away.cluster().start("n0");
       away.tell(primary);

@@ -74,13 +74,12 @@ record Region(TestCluster cluster) implements AutoCloseable {
   void beginPromotion() {
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                cluster
-                        .leader()
-                        .admin()
-                        .promote(new AdminRequest.Promote(cluster.id(), 1, status().roleVersion()))
-                    instanceof Answer.Ok<?>);
+        .until(() ->
+            cluster
+                    .leader()
+                    .admin()
+                    .promote(new AdminRequest.Promote(cluster.id(), 1, status().roleVersion()))
+                instanceof Answer.Ok<?>);
   }
 
   StandbyStatus.Promotion awaitPromotion() {
@@ -98,25 +97,23 @@ record Region(TestCluster cluster) implements AutoCloseable {
   /** Waits until the standby reports a state with a message that contains the text. */
   void awaitCopying(String state, String text) {
     var _ =
-        awaitStatus(
-            status ->
-                status
-                    .copying()
-                    .filter(it -> it.state().equals(state) && it.message().contains(text))
-                    .isPresent());
+        awaitStatus(status ->
+            status
+                .copying()
+                .filter(it -> it.state().equals(state) && it.message().contains(text))
+                .isPresent());
   }
 
   /** Waits until every member has the data of the primary's leader, in the primary's epoch. */
   void awaitCopyOf(Region primary) {
     await()
         .atMost(LONGEST_STEP)
-        .until(
-            () -> {
-              long wanted = hash(primary.cluster.leader());
-              return status().epoch() == primary.status().epoch()
-                  && status().epoch() > 0
-                  && cluster.nodes().stream().allMatch(node -> hash(node) == wanted);
-            });
+        .until(() -> {
+          long wanted = hash(primary.cluster.leader());
+          return status().epoch() == primary.status().epoch()
+              && status().epoch() > 0
+              && cluster.nodes().stream().allMatch(node -> hash(node) == wanted);
+        });
   }
 
   private static long hash(TestNode node) {

@@ -67,22 +67,20 @@ class StandbyTest {
         URI key = node.api().resolve("/kv/after");
         assertThat(Http.get(URI.create(key + "?consistency=local")).statusCode()).isEqualTo(200);
         assertThat(List.of(Http.get(key), Http.put(key, "2")))
-            .allSatisfy(
-                refused -> {
-                  assertThat(refused.statusCode()).isEqualTo(503);
-                  assertThat(refused.body()).contains("\"standby\"", address);
-                });
+            .allSatisfy(refused -> {
+              assertThat(refused.statusCode()).isEqualTo(503);
+              assertThat(refused.body()).contains("\"standby\"", address);
+            });
         EtcdClient etcd = standby.cluster().etcd(node);
         assertThatThrownBy(() -> etcd.put("after", "2")).hasMessageContaining(address);
         assertThatThrownBy(() -> etcd.get("after")).hasMessageContaining(address);
       }
       var _ =
-          standby.awaitStatus(
-              it ->
-                  it.copying()
-                      .filter(copying -> copying.delayRevisions() == 0)
-                      .flatMap(Copying::delayMillis)
-                      .isPresent());
+          standby.awaitStatus(it ->
+              it.copying()
+                  .filter(copying -> copying.delayRevisions() == 0)
+                  .flatMap(Copying::delayMillis)
+                  .isPresent());
     }
   }
 
@@ -200,15 +198,14 @@ class StandbyTest {
       long copied = member.state().appliedIndex();
       await()
           .atMost(PATIENCE.multipliedBy(3))
-          .until(
-              () -> {
-                for (int i = 0; i < 8; i++) {
-                  var _ = primary.etcd().put("large" + i, "x".repeat(300_000));
-                }
-                var snapshot = new AdminRequest.Snapshot(primary.cluster().id(), 1);
-                var _ = ok(primary.cluster().leader().admin().snapshot(snapshot));
-                return isCompacted(member, copied + 1);
-              });
+          .until(() -> {
+            for (int i = 0; i < 8; i++) {
+              var _ = primary.etcd().put("large" + i, "x".repeat(300_000));
+            }
+            var snapshot = new AdminRequest.Snapshot(primary.cluster().id(), 1);
+            var _ = ok(primary.cluster().leader().admin().snapshot(snapshot));
+            return isCompacted(member, copied + 1);
+          });
 
       var _ = standby.cluster().start("n0");
 
@@ -254,10 +251,9 @@ class StandbyTest {
       standby.follow(primary);
       var _ = primary.etcd().put("short", "1", primary.etcd().grant(3_600));
       standby.awaitCopyOf(primary);
-      assertThatThrownBy(
-              () ->
-                  LeaseGrpc.newBlockingStub(standby.etcd().channel())
-                      .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(5).build()))
+      assertThatThrownBy(() ->
+              LeaseGrpc.newBlockingStub(standby.etcd().channel())
+                  .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(5).build()))
           .hasMessageContaining("not the primary");
 
       long lease = primary.etcd().grant(2);

@@ -67,18 +67,16 @@ class StreamBadInputTest {
   void aBadOperationIsAnsweredInWordsAndTheStreamGoesOn(StreamRequest request, String says)
       throws Exception {
     cluster()
-        .assertUnchangedBy(
-            () -> {
-              var inbox = new StreamInbox();
-              WebSocket socket = inbox.connect(cluster().leader().api());
-              inbox.send(
-                  socket, List.of(request, new StreamRequest.Get(2, Consistency.LEASE, key())));
+        .assertUnchangedBy(() -> {
+          var inbox = new StreamInbox();
+          WebSocket socket = inbox.connect(cluster().leader().api());
+          inbox.send(socket, List.of(request, new StreamRequest.Get(2, Consistency.LEASE, key())));
 
-              assertThat(inbox.reply(1).status()).isEqualTo(Status.BAD_REQUEST);
-              assertThat(new String(inbox.reply(1).payload(), UTF_8)).contains(says);
-              assertThat(inbox.reply(2).status()).isEqualTo(Status.NOT_FOUND);
-              socket.abort();
-            });
+          assertThat(inbox.reply(1).status()).isEqualTo(Status.BAD_REQUEST);
+          assertThat(new String(inbox.reply(1).payload(), UTF_8)).contains(says);
+          assertThat(inbox.reply(2).status()).isEqualTo(Status.NOT_FOUND);
+          socket.abort();
+        });
   }
 
   static Stream<Arguments> badFrames() {
@@ -97,27 +95,25 @@ class StreamBadInputTest {
   void aMalformedFrameClosesTheStreamWithAReason(byte[] frame, int code, String says)
       throws Exception {
     cluster()
-        .assertUnchangedBy(
-            () -> {
-              var inbox = new StreamInbox();
-              WebSocket socket = inbox.connect(cluster().leader().api());
-              var _ = socket.sendBinary(ByteBuffer.wrap(frame), true);
+        .assertUnchangedBy(() -> {
+          var inbox = new StreamInbox();
+          WebSocket socket = inbox.connect(cluster().leader().api());
+          var _ = socket.sendBinary(ByteBuffer.wrap(frame), true);
 
-              inbox.assertClosed(code, says);
-            });
+          inbox.assertClosed(code, says);
+        });
   }
 
   @Test
   void textClosesTheStreamWithAReason() throws Exception {
     cluster()
-        .assertUnchangedBy(
-            () -> {
-              var inbox = new StreamInbox();
-              WebSocket socket = inbox.connect(cluster().leader().api());
-              socket.sendText("{}", true).get();
+        .assertUnchangedBy(() -> {
+          var inbox = new StreamInbox();
+          WebSocket socket = inbox.connect(cluster().leader().api());
+          socket.sendText("{}", true).get();
 
-              inbox.assertClosed(1003, "binary");
-            });
+          inbox.assertClosed(1003, "binary");
+        });
   }
 
   @Test

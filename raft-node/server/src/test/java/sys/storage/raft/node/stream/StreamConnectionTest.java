@@ -94,11 +94,10 @@ class StreamConnectionTest {
 
       nextFrame().taken().succeed();
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(connection.acceptAtOnce(List.of(put(2, LARGE), put(3, LARGE))))
-                      .extracting(StreamRequest::id)
-                      .containsExactly(3L));
+          .untilAsserted(() ->
+              assertThat(connection.acceptAtOnce(List.of(put(2, LARGE), put(3, LARGE))))
+                  .extracting(StreamRequest::id)
+                  .containsExactly(3L));
 
       nextFrame().taken().fail(new IOException("the client is gone"));
       await().until(disconnected::get);

@@ -46,10 +46,9 @@ class MonitoredMetricsTest {
       }
       await()
           .atMost(TestCluster.PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(names(tls.get(leader.api().resolve("/metrics")).body()))
-                      .containsAll(asked));
+          .untilAsserted(() ->
+              assertThat(names(tls.get(leader.api().resolve("/metrics")).body()))
+                  .containsAll(asked));
     }
   }
 

@@ -32,10 +32,9 @@ class RemovedMemberMetricsTest {
 
       await()
           .atMost(TestCluster.PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(Http.get(metrics).body().lines())
-                      .noneMatch(line -> line.contains("\"passing\"")));
+          .untilAsserted(() ->
+              assertThat(Http.get(metrics).body().lines())
+                  .noneMatch(line -> line.contains("\"passing\"")));
     }
   }
 }

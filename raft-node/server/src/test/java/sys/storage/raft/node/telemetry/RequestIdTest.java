@@ -64,11 +64,10 @@ class RequestIdTest extends SharedCluster {
     String request = beginning.substring(0, beginning.indexOf(':'));
     await()
         .atMost(TestCluster.PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(log.messages())
-                    .anyMatch(message -> message.startsWith(beginning))
-                    .contains(request + ": forwarded by another member"));
+        .untilAsserted(() ->
+            assertThat(log.messages())
+                .anyMatch(message -> message.startsWith(beginning))
+                .contains(request + ": forwarded by another member"));
   }
 
   @Test

@@ -117,13 +117,12 @@ class RequestMetricsTest extends SharedCluster {
     changes.body().close();
     await()
         .atMost(TestCluster.PATIENCE)
-        .untilAsserted(
-            () -> {
-              // The node sees that a client has gone when there is something to send.
-              assertThat(Http.put(node().api().resolve("/kv/k"), "v").statusCode()).isEqualTo(200);
-              assertThat(metrics())
-                  .contains("raft_watches{api=\"http\"} 0.0", "raft_watches{api=\"etcd\"} 0.0");
-            });
+        .untilAsserted(() -> {
+          // The node sees that a client has gone when there is something to send.
+          assertThat(Http.put(node().api().resolve("/kv/k"), "v").statusCode()).isEqualTo(200);
+          assertThat(metrics())
+              .contains("raft_watches{api=\"http\"} 0.0", "raft_watches{api=\"etcd\"} 0.0");
+        });
   }
 
   /** Each label value takes memory as long as the node runs. */
@@ -133,13 +132,9 @@ class RequestMetricsTest extends SharedCluster {
     MethodDescriptor<RangeRequest, ?> madeUp =
         KVGrpc.getRangeMethod().toBuilder().setFullMethodName("etcdserverpb.KV/MadeUp").build();
     try (var client = new EtcdClient(node().etcd())) {
-      assertThatThrownBy(
-              () ->
-                  ClientCalls.blockingUnaryCall(
-                      client.channel(),
-                      madeUp,
-                      CallOptions.DEFAULT,
-                      RangeRequest.getDefaultInstance()))
+      assertThatThrownBy(() ->
+              ClientCalls.blockingUnaryCall(
+                  client.channel(), madeUp, CallOptions.DEFAULT, RangeRequest.getDefaultInstance()))
           .hasMessageContaining("UNIMPLEMENTED");
     }
     awaitMetrics("raft_http_requests_seconds_count{method=\"other\",outcome=\"4xx\"} 1");

@@ -31,9 +31,8 @@ public final class LogWatch implements AutoCloseable {
   public void assertQuiet() {
     assertThat(List.copyOf(events.list))
         .as("errors and stack traces in the log")
-        .filteredOn(
-            event ->
-                event.getThrowableProxy() != null || event.getLevel().isGreaterOrEqual(Level.ERROR))
+        .filteredOn(event ->
+            event.getThrowableProxy() != null || event.getLevel().isGreaterOrEqual(Level.ERROR))
         .isEmpty();
   }
 

@@ -46,12 +46,10 @@ public final class Maintenance {
     for (TestNode node : nodes) {
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(
-                          call(node, it -> it.alarm(AlarmRequest.getDefaultInstance()))
-                              .getAlarmsList())
-                      .containsExactly(expected));
+          .untilAsserted(() ->
+              assertThat(
+                      call(node, it -> it.alarm(AlarmRequest.getDefaultInstance())).getAlarmsList())
+                  .containsExactly(expected));
     }
   }
 }

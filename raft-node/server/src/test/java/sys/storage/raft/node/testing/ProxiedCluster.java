@@ -97,10 +97,9 @@ public final class ProxiedCluster implements AutoCloseable {
   private void awaitServing(TestNode member) {
     await("the feature level and the etcd port")
         .atMost(PATIENCE)
-        .until(
-            () ->
-                ok(member.admin().status(false)).featureLevel().orElseThrow().present() == level
-                    && member.listensForEtcd());
+        .until(() ->
+            ok(member.admin().status(false)).featureLevel().orElseThrow().present() == level
+                && member.listensForEtcd());
   }
 
   public TestNode addReadReplica() throws IOException {
@@ -145,13 +144,12 @@ public final class ProxiedCluster implements AutoCloseable {
     await("an attempt to reconnect")
         .atMost(PATIENCE)
         .pollInterval(Duration.ofMillis(1))
-        .until(
-            () -> {
-              if (Objects.requireNonNull(probe.get()).isDone()) {
-                probe.set(TestNode.HTTP.sendAsync(read, HttpResponse.BodyHandlers.discarding()));
-              }
-              return proxy.seesLinkOf(follower);
-            });
+        .until(() -> {
+          if (Objects.requireNonNull(probe.get()).isDone()) {
+            probe.set(TestNode.HTTP.sendAsync(read, HttpResponse.BodyHandlers.discarding()));
+          }
+          return proxy.seesLinkOf(follower);
+        });
   }
 
   @Override

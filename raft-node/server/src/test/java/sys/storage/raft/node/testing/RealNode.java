@@ -81,11 +81,10 @@ public final class RealNode implements AutoCloseable {
   public RealNode awaitListening() {
     await()
         .atMost(START)
-        .until(
-            () ->
-                !process.isAlive()
-                    || (output().contains(" listens on ")
-                        && admin().status(false) instanceof Answer.Ok<NodeStatus>));
+        .until(() ->
+            !process.isAlive()
+                || (output().contains(" listens on ")
+                    && admin().status(false) instanceof Answer.Ok<NodeStatus>));
     return this;
   }
 

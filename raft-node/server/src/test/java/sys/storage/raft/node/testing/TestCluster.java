@@ -144,13 +144,11 @@ public final class TestCluster implements AutoCloseable {
   public void awaitHighestFeatureLevel() {
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                nodes().stream()
-                    .allMatch(
-                        node ->
-                            ok(node.admin().status(false)).featureLevel().orElseThrow().present()
-                                >= FeatureLevel.HIGHEST));
+        .until(() ->
+            nodes().stream()
+                .allMatch(node ->
+                    ok(node.admin().status(false)).featureLevel().orElseThrow().present()
+                        >= FeatureLevel.HIGHEST));
   }
 
   public TestNode start(String name) throws IOException {

@@ -32,11 +32,10 @@ class SharedThreadTest {
 
   @Test
   void tasksOfOneBatchFlushTogether() throws InterruptedException {
-    thread.execute(
-        () -> {
-          thread.execute(() -> workAndFlush("b"));
-          workAndFlush("a");
-        });
+    thread.execute(() -> {
+      thread.execute(() -> workAndFlush("b"));
+      workAndFlush("a");
+    });
 
     expect("a", "b", "flush a", "flush b");
   }
@@ -50,12 +49,11 @@ class SharedThreadTest {
           clientRead.acquireUninterruptibly();
           workAndFlush("slow");
         };
-    thread.execute(
-        () -> {
-          thread.execute(slow);
-          thread.execute(() -> workAndFlush("b"));
-          workAndFlush("a");
-        });
+    thread.execute(() -> {
+      thread.execute(slow);
+      thread.execute(() -> workAndFlush("b"));
+      workAndFlush("a");
+    });
 
     expect("a", "flush a", "b", "flush b");
     clientRead.release();
@@ -65,13 +63,12 @@ class SharedThreadTest {
   @Test
   void batchEndsAlthoughMoreTasksWait() throws Exception {
     var othersBeforeFlush = new CompletableFuture<Integer>();
-    thread.execute(
-        () -> {
-          thread.afterBatch(() -> othersBeforeFlush.complete(steps.size()));
-          for (int i = 0; i < 2 * SharedThread.BATCH_TASKS; i++) {
-            thread.execute(() -> steps.add("other"));
-          }
-        });
+    thread.execute(() -> {
+      thread.afterBatch(() -> othersBeforeFlush.complete(steps.size()));
+      for (int i = 0; i < 2 * SharedThread.BATCH_TASKS; i++) {
+        thread.execute(() -> steps.add("other"));
+      }
+    });
 
     assertThat(othersBeforeFlush.get()).isEqualTo(SharedThread.BATCH_TASKS - 1);
   }

@@ -113,12 +113,11 @@ class CertificateRenewalTest {
       await()
           .atMost(RELOAD)
           .pollInterval(Duration.ofMillis(300))
-          .untilAsserted(
-              () -> {
-                assertServes(next);
-                assertThat(refusals()).isEmpty();
-                assertThat(get(ports.adminPort(), "/admin/status")).doesNotContain("fileProblem");
-              });
+          .untilAsserted(() -> {
+            assertServes(next);
+            assertThat(refusals()).isEmpty();
+            assertThat(get(ports.adminPort(), "/admin/status")).doesNotContain("fileProblem");
+          });
     } catch (Exception | AssertionError e) {
       throw new AssertionError(member.output(), e);
     }
@@ -129,16 +128,14 @@ class CertificateRenewalTest {
     await(defect.name())
         .atMost(RELOAD)
         .pollInterval(Duration.ofMillis(300))
-        .untilAsserted(
-            () -> {
-              assertThat(member.output().substring(logged)).contains("rejected: " + file);
-              assertThat(refusals())
-                  .singleElement()
-                  .asString()
-                  .contains("file=\"%s\",reason=\"%s\"".formatted(defect.file, defect.reason));
-              assertThat(get(ports.adminPort(), "/admin/status"))
-                  .contains("\"fileProblem\":\"" + file);
-            });
+        .untilAsserted(() -> {
+          assertThat(member.output().substring(logged)).contains("rejected: " + file);
+          assertThat(refusals())
+              .singleElement()
+              .asString()
+              .contains("file=\"%s\",reason=\"%s\"".formatted(defect.file, defect.reason));
+          assertThat(get(ports.adminPort(), "/admin/status")).contains("\"fileProblem\":\"" + file);
+        });
   }
 
   private void assertServes(Usable files) throws IOException {

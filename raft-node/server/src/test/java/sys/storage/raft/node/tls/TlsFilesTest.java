@@ -151,12 +151,9 @@ class TlsFilesTest {
   private static void awaitComplaint(LogWatch log, String says) {
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                log.messages().stream()
-                    .anyMatch(
-                        line ->
-                            line.startsWith("the new TLS files were rejected: ")
-                                && line.contains(says)));
+        .until(() ->
+            log.messages().stream()
+                .anyMatch(line ->
+                    line.startsWith("the new TLS files were rejected: ") && line.contains(says)));
   }
 }

@@ -108,12 +108,11 @@ class TlsRollingTest {
   private void awaitAllConnected() {
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                ok(tls.cluster.leader().admin().status(false)).peers().stream()
-                        .filter(NodeStatus.Peer::caughtUp)
-                        .count()
-                    == 2);
+        .until(() ->
+            ok(tls.cluster.leader().admin().status(false)).peers().stream()
+                    .filter(NodeStatus.Peer::caughtUp)
+                    .count()
+                == 2);
   }
 
   private void awaitMode(String name, Optional<String> mode) {

@@ -90,10 +90,8 @@ class UserCertificateTest {
       socket.send("{\"create_request\":{\"key\":\"YQ==\"}}");
       assertThat(socket.next()).contains("created").doesNotContain("canceled");
     }
-    assertThatThrownBy(
-            () ->
-                GatewaySocket.open(
-                    http, watches, it -> it.header("Origin", "https://page.example")))
+    assertThatThrownBy(() ->
+            GatewaySocket.open(http, watches, it -> it.header("Origin", "https://page.example")))
         .cause()
         .isInstanceOfSatisfying(
             WebSocketHandshakeException.class,

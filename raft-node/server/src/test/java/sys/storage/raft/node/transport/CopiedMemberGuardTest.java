@@ -104,22 +104,20 @@ class CopiedMemberGuardTest {
     to.received().clear();
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              from.send(to.id());
-              return !to.received().isEmpty();
-            });
+        .until(() -> {
+          from.send(to.id());
+          return !to.received().isEmpty();
+        });
   }
 
   private static void awaitRefusal(Peer from, Peer to) {
     long before = to.transport().counters().refusedHandshakes();
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              from.send(to.id());
-              return to.transport().counters().refusedHandshakes() > before;
-            });
+        .until(() -> {
+          from.send(to.id());
+          return to.transport().counters().refusedHandshakes() > before;
+        });
     assertThat(to.received()).isEmpty();
   }
 
@@ -182,12 +180,11 @@ class CopiedMemberGuardTest {
     Peer copy = start(B, "");
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              b.send(A);
-              copy.send(A);
-              return a.transport().counters().refusedHandshakes() > 2;
-            });
+        .until(() -> {
+          b.send(A);
+          copy.send(A);
+          return a.transport().counters().refusedHandshakes() > 2;
+        });
     assertThat(copy.transport().reaches(A)).isFalse();
     assertThat(b.transport().reaches(A)).isTrue();
 

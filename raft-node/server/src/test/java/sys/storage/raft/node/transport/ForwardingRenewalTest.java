@@ -28,21 +28,18 @@ class ForwardingRenewalTest {
       URI key = follower.api().resolve("/kv/k");
       await()
           .atMost(TestCluster.PATIENCE)
-          .until(
-              () ->
-                  tls.put(key, "v").statusCode() < 300
-                      && link.get() instanceof ForwardingConnection);
+          .until(() ->
+              tls.put(key, "v").statusCode() < 300 && link.get() instanceof ForwardingConnection);
       var former = (ForwardingConnection) link.get();
 
       tls.give(follower.id().name(), "required");
 
       await()
           .atMost(TestCluster.PATIENCE)
-          .until(
-              () -> {
-                assertThat(tls.put(key, "v").statusCode()).isLessThan(300);
-                return !former.isOpen();
-              });
+          .until(() -> {
+            assertThat(tls.put(key, "v").statusCode()).isLessThan(300);
+            return !former.isOpen();
+          });
     }
   }
 }

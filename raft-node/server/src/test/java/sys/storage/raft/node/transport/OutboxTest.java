@@ -57,11 +57,10 @@ class OutboxTest {
           new Outbox(
               (frame, _, written) -> {
                 if (frames.incrementAndGet() % 3 == 0) {
-                  io.execute(
-                      () -> {
-                        arrive(frame);
-                        written.succeed();
-                      });
+                  io.execute(() -> {
+                    arrive(frame);
+                    written.succeed();
+                  });
                 } else {
                   arrive(frame);
                   written.succeed();

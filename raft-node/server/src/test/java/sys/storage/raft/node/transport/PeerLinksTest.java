@@ -77,11 +77,10 @@ class PeerLinksTest {
   void aHeartbeatDoesNotWaitForLargeEntries() {
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              leader.send(List.of(heartbeat()));
-              return !received.isEmpty();
-            });
+        .until(() -> {
+          leader.send(List.of(heartbeat()));
+          return !received.isEmpty();
+        });
     // Both go by the thread of one link, in the order of sending, unless there are two.
     leader.send(List.of(append(1, 8 << 20)));
     leader.send(List.of(heartbeat()));
@@ -103,11 +102,10 @@ class PeerLinksTest {
 
   private void awaitKeptLink() {
     await()
-        .until(
-            () -> {
-              leader.keepLink(CLUSTER, FOLLOWER);
-              return leader.reaches(FOLLOWER);
-            });
+        .until(() -> {
+          leader.keepLink(CLUSTER, FOLLOWER);
+          return leader.reaches(FOLLOWER);
+        });
   }
 
   @Test
@@ -129,11 +127,10 @@ class PeerLinksTest {
             new Envelope(CLUSTER, FOLLOWER, LEADER, 1), 7, 5, 200_000_000);
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              follower.send(List.of(answer));
-              return !received.isEmpty();
-            });
+        .until(() -> {
+          follower.send(List.of(answer));
+          return !received.isEmpty();
+        });
     assertThat(received).first().isEqualTo(answer);
   }
 

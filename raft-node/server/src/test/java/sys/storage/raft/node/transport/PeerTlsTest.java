@@ -111,11 +111,10 @@ class PeerTlsTest {
   private static void awaitMessage(Peer from, Peer to) {
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              from.send(to);
-              return !to.received().isEmpty();
-            });
+        .until(() -> {
+          from.send(to);
+          return !to.received().isEmpty();
+        });
   }
 
   @Test
@@ -139,11 +138,10 @@ class PeerTlsTest {
 
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              a.send(b);
-              return !a.unreachable().isEmpty();
-            });
+        .until(() -> {
+          a.send(b);
+          return !a.unreachable().isEmpty();
+        });
 
     assertThat(a.transport().reaches(b.id())).isFalse();
     assertThat(stranger.transport().counters().refusedHandshakes()).isZero(); // TLS ended before.

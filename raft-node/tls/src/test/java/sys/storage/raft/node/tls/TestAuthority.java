@@ -113,11 +113,10 @@ public final class TestAuthority {
       if (hosts.length > 0) {
         GeneralName[] names =
             Stream.of(hosts)
-                .map(
-                    host ->
-                        new GeneralName(
-                            host.matches(IP_ADDRESS) ? GeneralName.iPAddress : GeneralName.dNSName,
-                            host))
+                .map(host ->
+                    new GeneralName(
+                        host.matches(IP_ADDRESS) ? GeneralName.iPAddress : GeneralName.dNSName,
+                        host))
                 .toArray(GeneralName[]::new);
         builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
       }

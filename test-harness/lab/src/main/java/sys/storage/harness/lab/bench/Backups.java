@@ -98,11 +98,11 @@ final class Backups {
   private void backUp() {
     String yaml =
         """
-      apiVersion: storage.sys/v1
-      kind: RaftBackup
-      metadata: {name: bench-%d}
-      spec: {cluster: %s, destination: {persistentVolumeClaim: {claimName: bench-backups}}}
-      """
+        apiVersion: storage.sys/v1
+        kind: RaftBackup
+        metadata: {name: bench-%d}
+        spec: {cluster: %s, destination: {persistentVolumeClaim: {claimName: bench-backups}}}
+        """
             .formatted(rounds.size(), Bench.NAME);
     RaftBackup order = kubernetes.getKubernetesSerialization().unmarshal(yaml, RaftBackup.class);
     var backup = kubernetes.resource(order).inNamespace(Bench.NAMESPACE);

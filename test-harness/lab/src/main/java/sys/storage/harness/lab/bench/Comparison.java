@@ -133,13 +133,9 @@ final class Comparison {
     samples.forEach(
         sample -> rounds.computeIfAbsent(sample.name(), _ -> new ArrayList<>()).add(sample));
     return rounds.entrySet().stream()
-        .map(
-            round ->
-                Spread.of(round.getValue(), figure)
-                    .bar(
-                        round.getKey(),
-                        stores.indexOf(round.getValue().getFirst().store()),
-                        format))
+        .map(round ->
+            Spread.of(round.getValue(), figure)
+                .bar(round.getKey(), stores.indexOf(round.getValue().getFirst().store()), format))
         .toList();
   }
 }

@@ -61,20 +61,19 @@ final class ExpectedKeys {
    */
   void verify(String member, Stream<KeyValue> content) {
     var seen = new BitSet();
-    content.forEach(
-        stored -> {
-          int number = number(stored.getKey());
-          seen.set(number);
-          if (!matches(number, stored)) {
-            throw new LaboratoryException(
-                "%s holds %s at revision %d, which is not the write acknowledged at revision %d"
-                    .formatted(
-                        member,
-                        stored.getKey().toStringUtf8(),
-                        stored.getModRevision(),
-                        revisions[number]));
-          }
-        });
+    content.forEach(stored -> {
+      int number = number(stored.getKey());
+      seen.set(number);
+      if (!matches(number, stored)) {
+        throw new LaboratoryException(
+            "%s holds %s at revision %d, which is not the write acknowledged at revision %d"
+                .formatted(
+                    member,
+                    stored.getKey().toStringUtf8(),
+                    stored.getModRevision(),
+                    revisions[number]));
+      }
+    });
     if (seen.cardinality() < count()) {
       throw new LaboratoryException(
           "%s lacks %,d of %,d keys, such as %s"

@@ -35,13 +35,12 @@ final class LargeScaling {
   }
 
   private Rate resize(int voters, LargeRow row) throws InterruptedException {
-    return load.during(
-        () -> {
-          long start = System.nanoTime();
-          store.resize(voters, LargeUse.LIMIT);
-          figures.accept(row, (System.nanoTime() - start) / 1e9);
-          Await.pause(AFTERMATH.toMillis());
-        });
+    return load.during(() -> {
+      long start = System.nanoTime();
+      store.resize(voters, LargeUse.LIMIT);
+      figures.accept(row, (System.nanoTime() - start) / 1e9);
+      Await.pause(AFTERMATH.toMillis());
+    });
   }
 
   /** Reads all values from a member. Numbers begin at 1. */

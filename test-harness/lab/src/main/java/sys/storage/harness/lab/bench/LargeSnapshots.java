@@ -64,12 +64,11 @@ final class LargeSnapshots {
     if (approach.getLast().saving()) {
       figures.accept(LargeRow.SNAPSHOT_P99, puts.p99Millis());
     }
-    load.during(
-        () -> {
-          after.add(awaitRefresh(leader));
-          Await.pause(QUIET.toMillis());
-          after.add(awaitRefresh(leader));
-        });
+    load.during(() -> {
+      after.add(awaitRefresh(leader));
+      Await.pause(QUIET.toMillis());
+      after.add(awaitRefresh(leader));
+    });
     var cycle = new SnapshotCycle(due, after.get(1), after.get(2));
     figures.accept(LargeRow.CYCLE_LOG, due.logBytes() / 1e6);
     figures.accept(LargeRow.SNAPSHOT_TIME, after.getFirst().seconds() - due.seconds());

@@ -126,10 +126,9 @@ final class PrimaryLoss {
           Bench.READY_WITHIN,
           () -> {
             List<URI> pods = former.endpoints();
-            pods.forEach(
-                pod ->
-                    writers.computeIfAbsent(
-                        pod, _ -> new Writers("returned-" + pod.getHost() + "-", List.of(pod))));
+            pods.forEach(pod ->
+                writers.computeIfAbsent(
+                    pod, _ -> new Writers("returned-" + pod.getHost() + "-", List.of(pod))));
             return pods.size() == Site.VOTERS;
           },
           site.cluster()::describe);

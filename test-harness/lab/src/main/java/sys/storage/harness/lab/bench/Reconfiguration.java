@@ -39,10 +39,9 @@ final class Reconfiguration {
       }
     }
     summary(changes)
-        .forEach(
-            (name, spread) ->
-                terminal.line(
-                    "  %-34s %s".formatted(name, spread.text(name.endsWith(PAUSE) ? "ms" : "s"))));
+        .forEach((name, spread) ->
+            terminal.line(
+                "  %-34s %s".formatted(name, spread.text(name.endsWith(PAUSE) ? "ms" : "s"))));
   }
 
   private void draw(String name, String title, List<Change> changes, boolean pauses, String format)

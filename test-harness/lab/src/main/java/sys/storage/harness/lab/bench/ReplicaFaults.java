@@ -69,9 +69,8 @@ final class ReplicaFaults {
     terminal.progress("  checking the history …");
     Judgement judgement = Judgement.of(file);
     terminal.eraseProgress();
-    reads.forEach(
-        (replica, count) ->
-            terminal.line("  %-30s %,8d successful reads".formatted(replica, count)));
+    reads.forEach((replica, count) ->
+        terminal.line("  %-30s %,8d successful reads".formatted(replica, count)));
     if (!judgement.clean()) {
       throw new StepFailed("the history failed the check: see bin/lab check " + file);
     }

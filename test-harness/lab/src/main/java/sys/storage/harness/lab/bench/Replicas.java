@@ -159,10 +159,9 @@ final class Replicas {
         "replicas",
         "p99 of writes with and without read replicas",
         phases.stream()
-            .map(
-                phase ->
-                    Spread.of(List.of(phase.rate()), Rate::p99Millis)
-                        .bar(phase.name() + ": " + phase.rate().demand().text(), 0, "%.1f ms"))
+            .map(phase ->
+                Spread.of(List.of(phase.rate()), Rate::p99Millis)
+                    .bar(phase.name() + ": " + phase.rate().demand().text(), 0, "%.1f ms"))
             .toList());
   }
 }

@@ -66,10 +66,9 @@ final class SideBySide {
 
   private Map<String, Spread> spreads() {
     var runs = new LinkedHashMap<String, List<Figure>>();
-    figures.forEach(
-        figure ->
-            runs.computeIfAbsent(figure.store() + ": " + figure.name(), _ -> new ArrayList<>())
-                .add(figure));
+    figures.forEach(figure ->
+        runs.computeIfAbsent(figure.store() + ": " + figure.name(), _ -> new ArrayList<>())
+            .add(figure));
     var spreads = new LinkedHashMap<String, Spread>();
     runs.forEach((name, values) -> spreads.put(name, Spread.of(values, Figure::value)));
     return spreads;
@@ -80,14 +79,13 @@ final class SideBySide {
     List<Bars.Bar> bars =
         spreads().entrySet().stream()
             .filter(spread -> spread.getKey().endsWith(Figure.CPU_TIME))
-            .map(
-                spread ->
-                    spread
-                        .getValue()
-                        .bar(
-                            spread.getKey().replace(Figure.CPU_TIME, ""),
-                            spread.getKey().startsWith(ours) ? 0 : 1,
-                            "%.1f ms"))
+            .map(spread ->
+                spread
+                    .getValue()
+                    .bar(
+                        spread.getKey().replace(Figure.CPU_TIME, ""),
+                        spread.getKey().startsWith(ours) ? 0 : 1,
+                        "%.1f ms"))
             .toList();
     if (!bars.isEmpty()) {
       results.draw(part.toString(), part + ": CPU time per write in new clusters", bars);

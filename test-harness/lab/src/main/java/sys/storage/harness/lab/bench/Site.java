@@ -103,11 +103,10 @@ record Site(Cluster cluster, Members members, NodeReach reach) implements AutoCl
   Optional<StandbyStatus> role() {
     return members
         .leader()
-        .flatMap(
-            leader ->
-                leader.node() instanceof Answer.Ok<NodeStatus>(NodeStatus status)
-                    ? Optional.of(status.standby().orElse(StandbyStatus.ORDINARY))
-                    : Optional.empty());
+        .flatMap(leader ->
+            leader.node() instanceof Answer.Ok<NodeStatus>(NodeStatus status)
+                ? Optional.of(status.standby().orElse(StandbyStatus.ORDINARY))
+                : Optional.empty());
   }
 
   /** Waits until the leader reports a status that passes the test. */

@@ -86,18 +86,15 @@ final class Snapshots {
         terminal.progress("  %s: %,d written so far …".formatted(state.text(), from));
         List<BatchOperation> puts =
             IntStream.range(from, Math.min(from + batch, state.keys()))
-                .mapToObj(
-                    number ->
-                        BatchOperation.put(PacedLoad.key(number), value, new Condition.Always()))
+                .mapToObj(number ->
+                    BatchOperation.put(PacedLoad.key(number), value, new Condition.Always()))
                 .toList();
         int written = from;
         PacedLoad.failure(client.batch(puts))
-            .ifPresent(
-                reason -> {
-                  throw new StepFailed(
-                      "only %,d of %s could be written: %s"
-                          .formatted(written, state.text(), reason));
-                });
+            .ifPresent(reason -> {
+              throw new StepFailed(
+                  "only %,d of %s could be written: %s".formatted(written, state.text(), reason));
+            });
       }
     }
   }

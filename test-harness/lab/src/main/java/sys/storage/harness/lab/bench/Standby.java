@@ -169,10 +169,9 @@ final class Standby {
         "standby",
         "p99 of writes with and without a standby",
         phases.stream()
-            .map(
-                phase ->
-                    Spread.of(List.of(phase.rate()), Rate::p99Millis)
-                        .bar(phase.name() + ": " + phase.rate().demand().text(), 0, "%.1f ms"))
+            .map(phase ->
+                Spread.of(List.of(phase.rate()), Rate::p99Millis)
+                    .bar(phase.name() + ": " + phase.rate().demand().text(), 0, "%.1f ms"))
             .toList());
   }
 }

@@ -106,16 +106,15 @@ final class SteadyState {
     var most = new ArrayList<Bars.Bar>();
     var p50 = new ArrayList<Point>();
     var p99 = new ArrayList<Point>();
-    groups.forEach(
-        (name, group) -> {
-          Spread perSecond = Spread.of(group, Rate::perSecond);
-          if (group.getFirst().demand().perSecond() == 0) {
-            most.add(perSecond.bar(name, 0, "%,.0f/s"));
-          } else {
-            p50.add(new Point(perSecond.median(), Spread.of(group, Rate::p50Millis).median()));
-            p99.add(new Point(perSecond.median(), Spread.of(group, Rate::p99Millis).median()));
-          }
-        });
+    groups.forEach((name, group) -> {
+      Spread perSecond = Spread.of(group, Rate::perSecond);
+      if (group.getFirst().demand().perSecond() == 0) {
+        most.add(perSecond.bar(name, 0, "%,.0f/s"));
+      } else {
+        p50.add(new Point(perSecond.median(), Spread.of(group, Rate::p50Millis).median()));
+        p99.add(new Point(perSecond.median(), Spread.of(group, Rate::p99Millis).median()));
+      }
+    });
     results.draw("throughput-vs-qps", "Operations per second at the maximum rate", most);
     if (!p50.isEmpty()) {
       results.show(
@@ -135,16 +134,15 @@ final class SteadyState {
    */
   private Map<String, Spread> throughput() {
     var spreads = new LinkedHashMap<String, Spread>();
-    groups.forEach(
-        (name, group) ->
-            spreads.put(
-                name,
-                Spread.of(
-                    group,
-                    rate ->
-                        rate.demand().perSecond() == 0
-                            ? rate.perSecond()
-                            : rate.perSecond() / rate.demand().perSecond())));
+    groups.forEach((name, group) ->
+        spreads.put(
+            name,
+            Spread.of(
+                group,
+                rate ->
+                    rate.demand().perSecond() == 0
+                        ? rate.perSecond()
+                        : rate.perSecond() / rate.demand().perSecond())));
     return spreads;
   }
 

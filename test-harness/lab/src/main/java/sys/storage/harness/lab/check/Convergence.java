@@ -24,15 +24,14 @@ public final class Convergence {
     if (members.isEmpty()) {
       violations.add("no member could be read");
     }
-    members.forEach(
-        (name, state) -> {
-          if (state.revision() != reference.revision()) {
-            violations.add(
-                "%s is at revision %,d, the leader at %,d"
-                    .formatted(name, state.revision(), reference.revision()));
-          }
-          differences(name, state, reference, violations);
-        });
+    members.forEach((name, state) -> {
+      if (state.revision() != reference.revision()) {
+        violations.add(
+            "%s is at revision %,d, the leader at %,d"
+                .formatted(name, state.revision(), reference.revision()));
+      }
+      differences(name, state, reference, violations);
+    });
     return new Verdict(
         CHECK,
         "%d members, %,d keys, revision %,d"

@@ -48,11 +48,10 @@ public final class RealTimeOrder {
     var history = History.of(operations.stream().map(Operation::recorded).toList());
     switch (new Checker<>(MODEL).check(history)) {
       case Linearizable<Input, Output>(_, var findings) ->
-          findings.forEach(
-              finding ->
-                  violations.add(
-                      "key %s: the revision order is not a valid linearization: %s"
-                          .formatted(finding.partition(), finding.fault())));
+          findings.forEach(finding ->
+              violations.add(
+                  "key %s: the revision order is not a valid linearization: %s"
+                      .formatted(finding.partition(), finding.fault())));
       case Violation<Input, Output> violation -> violations.add(Story.of(MODEL, violation).strip());
       case Unknown<Input, Output>(var key, var reason, var progress, _) ->
           violations.add(
@@ -99,11 +98,10 @@ public final class RealTimeOrder {
         value
             .map(writers::get)
             .filter(writer -> writer.revision() != read.revision())
-            .ifPresent(
-                writer ->
-                    violations.add(
-                        "%s, but its writer was told revision %d"
-                            .formatted(text(read), writer.revision())));
+            .ifPresent(writer ->
+                violations.add(
+                    "%s, but its writer was told revision %d"
+                        .formatted(text(read), writer.revision())));
       }
     }
   }

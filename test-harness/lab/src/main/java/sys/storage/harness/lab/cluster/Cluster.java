@@ -154,12 +154,11 @@ public final class Cluster {
   public int claims() {
     return (int)
         kubernetes.persistentVolumeClaims().inNamespace(namespace).list().getItems().stream()
-            .filter(
-                claim ->
-                    claim.getMetadata().getName().startsWith(CLAIM_PREFIX)
-                        && podName
-                            .matcher(claim.getMetadata().getName().substring(CLAIM_PREFIX.length()))
-                            .matches())
+            .filter(claim ->
+                claim.getMetadata().getName().startsWith(CLAIM_PREFIX)
+                    && podName
+                        .matcher(claim.getMetadata().getName().substring(CLAIM_PREFIX.length()))
+                        .matches())
             .count();
   }
 

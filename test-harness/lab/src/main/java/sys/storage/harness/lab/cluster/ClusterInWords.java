@@ -52,27 +52,25 @@ final class ClusterInWords {
         .filter(container -> container.getState() != null)
         .filter(container -> container.getState().getWaiting() != null)
         .findFirst()
-        .map(
-            container ->
-                "%s: %s%s"
-                    .formatted(
-                        pod.getMetadata().getName(),
-                        container.getState().getWaiting().getReason(),
-                        lastWords(container)));
+        .map(container ->
+            "%s: %s%s"
+                .formatted(
+                    pod.getMetadata().getName(),
+                    container.getState().getWaiting().getReason(),
+                    lastWords(container)));
   }
 
   private static String lastWords(ContainerStatus container) {
     return Optional.ofNullable(container.getLastState())
         .map(ContainerState::getTerminated)
-        .map(
-            end ->
-                " after exit code %d%s"
-                    .formatted(
-                        end.getExitCode(),
-                        Optional.ofNullable(end.getMessage())
-                            .filter(message -> !message.isBlank())
-                            .map(message -> ": " + message.strip().lines().toList().getLast())
-                            .orElse("")))
+        .map(end ->
+            " after exit code %d%s"
+                .formatted(
+                    end.getExitCode(),
+                    Optional.ofNullable(end.getMessage())
+                        .filter(message -> !message.isBlank())
+                        .map(message -> ": " + message.strip().lines().toList().getLast())
+                        .orElse("")))
         .orElse("");
   }
 }

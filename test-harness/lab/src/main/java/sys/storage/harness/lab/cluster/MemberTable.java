@@ -50,12 +50,11 @@ public final class MemberTable {
   /** Returns the latest configuration that any member uses. */
   private static Optional<ConfigurationView> configuration(List<MemberView> members) {
     return members.stream()
-        .<ConfigurationView>mapMulti(
-            (member, known) -> {
-              if (member.node() instanceof Answer.Ok<NodeStatus>(NodeStatus node)) {
-                known.accept(node.configuration());
-              }
-            })
+        .<ConfigurationView>mapMulti((member, known) -> {
+          if (member.node() instanceof Answer.Ok<NodeStatus>(NodeStatus node)) {
+            known.accept(node.configuration());
+          }
+        })
         .max(Comparator.comparingLong(ConfigurationView::index));
   }
 

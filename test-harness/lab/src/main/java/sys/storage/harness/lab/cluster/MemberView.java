@@ -34,9 +34,8 @@ public record MemberView(
   public boolean ready() {
     return pod.getStatus() != null
         && pod.getStatus().getConditions().stream()
-            .anyMatch(
-                condition ->
-                    condition.getType().equals("Ready") && condition.getStatus().equals("True"));
+            .anyMatch(condition ->
+                condition.getType().equals("Ready") && condition.getStatus().equals("True"));
   }
 
   public boolean leads() {

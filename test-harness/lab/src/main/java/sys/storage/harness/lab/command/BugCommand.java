@@ -120,11 +120,10 @@ final class BugCommand implements Callable<Integer> {
   private static void requireImage(Laboratory laboratory) {
     laboratory
         .missingImage(laboratory.read(Place.EXAMPLE).getSpec().image())
-        .ifPresent(
-            why -> {
-              throw new LaboratoryException(
-                  why + "; without CLUSTER=current no image and no cluster is needed");
-            });
+        .ifPresent(why -> {
+          throw new LaboratoryException(
+              why + "; without CLUSTER=current no image and no cluster is needed");
+        });
   }
 
   /**

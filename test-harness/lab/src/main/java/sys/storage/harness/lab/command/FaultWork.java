@@ -32,27 +32,26 @@ final class FaultWork {
 
   /** Injects a fault that lasts until it is healed or expires. Ctrl-C during this call heals it. */
   int make(String text, Fault fault) {
-    return with(
-        tools -> {
-          try (Interruption _ = Interruption.during(terminal, () -> heal(tools))) {
-            String effect;
-            try {
-              effect = fault.make(tools);
-            } catch (FaultFailed e) {
-              heal(tools);
-              throw e;
-            }
-            tools.journal().begun(text);
-            if (options.hold) {
-              terminal.line(effect + "; press Ctrl-C to remove the fault");
-              hold();
-              heal(tools);
-              return "healed after %d s".formatted(options.ttl.toSeconds());
-            }
-            return "%s; bin/lab heal removes the fault, or it expires in %d s"
-                .formatted(effect, options.ttl.toSeconds());
-          }
-        });
+    return with(tools -> {
+      try (Interruption _ = Interruption.during(terminal, () -> heal(tools))) {
+        String effect;
+        try {
+          effect = fault.make(tools);
+        } catch (FaultFailed e) {
+          heal(tools);
+          throw e;
+        }
+        tools.journal().begun(text);
+        if (options.hold) {
+          terminal.line(effect + "; press Ctrl-C to remove the fault");
+          hold();
+          heal(tools);
+          return "healed after %d s".formatted(options.ttl.toSeconds());
+        }
+        return "%s; bin/lab heal removes the fault, or it expires in %d s"
+            .formatted(effect, options.ttl.toSeconds());
+      }
+    });
   }
 
   private static void heal(Tools tools) {

@@ -18,14 +18,12 @@ final class HealCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     return new FaultWork(options)
-        .with(
-            tools -> {
-              int ended = tools.network().heal();
-              tools.journal().allEnded();
-              return ended == 0
-                  ? "there was nothing to heal: all members can reach each other"
-                  : "healed, %d fault rules removed: all members can reach each other"
-                      .formatted(ended);
-            });
+        .with(tools -> {
+          int ended = tools.network().heal();
+          tools.journal().allEnded();
+          return ended == 0
+              ? "there was nothing to heal: all members can reach each other"
+              : "healed, %d fault rules removed: all members can reach each other".formatted(ended);
+        });
   }
 }

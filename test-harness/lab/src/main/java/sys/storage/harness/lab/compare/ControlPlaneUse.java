@@ -99,21 +99,21 @@ final class ControlPlaneUse {
   /** The variable gives a pod a usual size. */
   private static String deployment(int number) {
     return """
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata: {name: app-%1$d}
-      spec:
-        replicas: %2$d
-        selector: {matchLabels: {app: app-%1$d}}
-        template:
-          metadata: {labels: {app: app-%1$d}}
-          spec:
-            containers:
-              - name: app
-                image: never-pulled
-                resources: {requests: {cpu: 100m}}
-                env: [{name: SETTINGS, value: %3$s}]
-      """
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: app-%1$d}
+    spec:
+      replicas: %2$d
+      selector: {matchLabels: {app: app-%1$d}}
+      template:
+        metadata: {labels: {app: app-%1$d}}
+        spec:
+          containers:
+            - name: app
+              image: never-pulled
+              resources: {requests: {cpu: 100m}}
+              env: [{name: SETTINGS, value: %3$s}]
+    """
         .formatted(number, PODS_PER_DEPLOYMENT, "x".repeat(1_000));
   }
 

@@ -71,10 +71,8 @@ public record EtcdMembers(
     figures.add(
         new Figure(store, when + ", resident memory of a member", "MB", residentBytes() / 1e6));
     privateBytes()
-        .ifPresent(
-            it ->
-                figures.add(
-                    new Figure(store, when + ", private memory of a member", "MB", it / 1e6)));
+        .ifPresent(it ->
+            figures.add(new Figure(store, when + ", private memory of a member", "MB", it / 1e6)));
     return figures;
   }
 }

@@ -237,9 +237,8 @@ final class EtcdStore implements HttpStore {
     return new Usage(
         metrics.read(leader.orElseThrow().client(), "etcd_debugging_mvcc_current_revision"),
         members.stream()
-            .mapToLong(
-                member ->
-                    metrics.read(member.client(), "etcd_disk_wal_fsync_duration_seconds_count"))
+            .mapToLong(member ->
+                metrics.read(member.client(), "etcd_disk_wal_fsync_duration_seconds_count"))
             .sum(),
         members.stream().mapToLong(member -> Metrics.processorNanos(member.process())).sum());
   }

@@ -109,11 +109,10 @@ final class IdleClients implements AutoCloseable {
 
   /** A measurement beside these clients is valid only if none of them has failed. */
   void requireNoFailure() {
-    failure.ifPresent(
-        cause -> {
-          throw new LaboratoryException(
-              "an idle client failed: " + Throwables.getRootCause(cause).getMessage(), cause);
-        });
+    failure.ifPresent(cause -> {
+      throw new LaboratoryException(
+          "an idle client failed: " + Throwables.getRootCause(cause).getMessage(), cause);
+    });
   }
 
   private ManagedChannel member(int number) {

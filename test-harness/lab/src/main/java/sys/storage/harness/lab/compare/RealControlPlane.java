@@ -136,13 +136,13 @@ public final class RealControlPlane implements AutoCloseable {
 
   private String kubeconfig(Path authority) {
     return """
-      apiVersion: v1
-      kind: Config
-      current-context: bench
-      contexts: [{name: bench, context: {cluster: bench, user: bench}}]
-      clusters: [{name: bench, cluster: {server: "%s", certificate-authority: "%s"}}]
-      users: [{name: bench, user: {token: "%s"}}]
-      """
+    apiVersion: v1
+    kind: Config
+    current-context: bench
+    contexts: [{name: bench, context: {cluster: bench, user: bench}}]
+    clusters: [{name: bench, cluster: {server: "%s", certificate-authority: "%s"}}]
+    users: [{name: bench, user: {token: "%s"}}]
+    """
         .formatted(client.getMasterUrl(), authority, token);
   }
 

@@ -22,10 +22,9 @@ public record Rivals(StoreStarter stores) {
    */
   public static Path h2load() {
     return StoreStarter.program("H2LOAD_BIN", "h2load")
-        .orElseThrow(
-            () ->
-                new LaboratoryException(
-                    "h2load, which writes to both stores, is not installed (Debian: nghttp2-client)"));
+        .orElseThrow(() ->
+            new LaboratoryException(
+                "h2load, which writes to both stores, is not installed (Debian: nghttp2-client)"));
   }
 
   /** Starts the clusters. Returns the contenders with this project's first and etcd last. */

@@ -54,10 +54,9 @@ public final class StoreStarter implements AutoCloseable {
   public Path programOf(Kind kind) {
     if (kind == Kind.ETCD) {
       return program("ETCD_BIN", "etcd")
-          .orElseThrow(
-              () ->
-                  new LaboratoryException(
-                      "there is no etcd to compare with: install it (Debian: etcd-server), or set ETCD_BIN to its program"));
+          .orElseThrow(() ->
+              new LaboratoryException(
+                  "there is no etcd to compare with: install it (Debian: etcd-server), or set ETCD_BIN to its program"));
     }
     String named = System.getenv().getOrDefault("NODE_BIN", "");
     Path node = named.isEmpty() ? projectRoot.resolve("bin/raft-node") : Path.of(named);

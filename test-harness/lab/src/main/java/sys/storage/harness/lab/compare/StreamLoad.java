@@ -88,13 +88,12 @@ final class StreamLoad implements Generator {
     private void ask() {
       long askedNanos = System.nanoTime();
       CompletableFuture<StreamReply> reply =
-          connection.send(
-              id ->
-                  switch (access) {
-                    case WRITE -> new StreamRequest.Put(id, NO_SESSION, 0, KEY, VALUE);
-                    case READ -> new StreamRequest.Get(id, Consistency.LINEARIZABLE, KEY);
-                    case LOCAL_READ -> new StreamRequest.Get(id, Consistency.LOCAL, KEY);
-                  });
+          connection.send(id ->
+              switch (access) {
+                case WRITE -> new StreamRequest.Put(id, NO_SESSION, 0, KEY, VALUE);
+                case READ -> new StreamRequest.Get(id, Consistency.LINEARIZABLE, KEY);
+                case LOCAL_READ -> new StreamRequest.Get(id, Consistency.LOCAL, KEY);
+              });
       var _ = reply.whenComplete((answer, failure) -> goOn(askedNanos, answer, failure));
     }
 

@@ -55,10 +55,9 @@ final class WritePauses implements AutoCloseable {
         IntStream.range(0, channels.size())
             .filter(it -> leads(channels.get(it)))
             .findAny()
-            .orElseThrow(
-                () ->
-                    new LaboratoryException(
-                        store.name() + " has no leader: try again on an idle machine"));
+            .orElseThrow(() ->
+                new LaboratoryException(
+                    store.name() + " has no leader: try again on an idle machine"));
     during("the leader is killed", () -> store.members().processes().get(leader).kill());
     return List.copyOf(figures);
   }

@@ -59,11 +59,10 @@ public final class Demo {
   public void requireFitCluster() {
     laboratory
         .missingImage(laboratory.read(options.resource()).getSpec().image())
-        .ifPresent(
-            why -> {
-              throw new LaboratoryException(
-                  why + "; `make demo` without CLUSTER=current needs no image and no cluster");
-            });
+        .ifPresent(why -> {
+          throw new LaboratoryException(
+              why + "; `make demo` without CLUSTER=current needs no image and no cluster");
+        });
     if (cluster().resource().isPresent()) {
       throw new LaboratoryException(
           "RaftCluster %s already exists in namespace %s: delete it, or choose another namespace"

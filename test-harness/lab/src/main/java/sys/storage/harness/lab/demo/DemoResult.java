@@ -60,10 +60,9 @@ public record DemoResult(
     var figures = new ArrayList<Figure>();
     measured
         .ready()
-        .ifPresent(
-            window ->
-                figures.add(
-                    Figure.atMostSeconds("apply to Ready 3/3", seconds(window), READY_SECONDS)));
+        .ifPresent(window ->
+            figures.add(
+                Figure.atMostSeconds("apply to Ready 3/3", seconds(window), READY_SECONDS)));
     for (Window window : measured.scaleOuts()) {
       figures.add(Figure.atMostSeconds("3 → 5 under load", seconds(window), SCALE_OUT_SECONDS));
     }
@@ -75,50 +74,44 @@ public record DemoResult(
     scaling.stream()
         .mapToLong(pauses::longestNanos)
         .max()
-        .ifPresent(
-            nanos ->
-                figures.add(
-                    Figure.atMostSeconds(
-                        "longest write pause while scaling",
-                        nanos / NANOS_PER_SECOND,
-                        SCALING_PAUSE_SECONDS)));
+        .ifPresent(nanos ->
+            figures.add(
+                Figure.atMostSeconds(
+                    "longest write pause while scaling",
+                    nanos / NANOS_PER_SECOND,
+                    SCALING_PAUSE_SECONDS)));
     measured
         .leaderKill()
-        .ifPresent(
-            window ->
-                figures.add(
-                    Figure.atMostSeconds(
-                        "longest write pause after killing the leader",
-                        pauses.longestNanos(window) / NANOS_PER_SECOND,
-                        LEADER_KILL_PAUSE_SECONDS)));
+        .ifPresent(window ->
+            figures.add(
+                Figure.atMostSeconds(
+                    "longest write pause after killing the leader",
+                    pauses.longestNanos(window) / NANOS_PER_SECOND,
+                    LEADER_KILL_PAUSE_SECONDS)));
     measured
         .undisturbed()
-        .ifPresent(
-            window ->
-                figures.add(
-                    new Figure(
-                        "acknowledged writes, %d clients, undisturbed"
-                            .formatted(measured.clients()),
-                        Throughput.acknowledgedPerSecond(operations, window),
-                        Figure.Bound.AT_LEAST,
-                        WRITES_PER_SECOND,
-                        "writes/s")));
+        .ifPresent(window ->
+            figures.add(
+                new Figure(
+                    "acknowledged writes, %d clients, undisturbed".formatted(measured.clients()),
+                    Throughput.acknowledgedPerSecond(operations, window),
+                    Figure.Bound.AT_LEAST,
+                    WRITES_PER_SECOND,
+                    "writes/s")));
     measured
         .memoryLimitBytes()
-        .ifPresent(
-            limit ->
-                measured.residentBytes().values().stream()
-                    .mapToLong(Long::longValue)
-                    .max()
-                    .ifPresent(
-                        bytes ->
-                            figures.add(
-                                new Figure(
-                                    "memory of the largest member",
-                                    bytes / 1e6,
-                                    Figure.Bound.AT_MOST,
-                                    limit / 1e6,
-                                    "MB"))));
+        .ifPresent(limit ->
+            measured.residentBytes().values().stream()
+                .mapToLong(Long::longValue)
+                .max()
+                .ifPresent(bytes ->
+                    figures.add(
+                        new Figure(
+                            "memory of the largest member",
+                            bytes / 1e6,
+                            Figure.Bound.AT_MOST,
+                            limit / 1e6,
+                            "MB"))));
     figures.add(
         Figure.atMostSeconds("whole demo", measured.totalNanos() / NANOS_PER_SECOND, DEMO_SECONDS));
     return figures;

@@ -80,22 +80,21 @@ final class Narrator {
     var running = new AtomicBoolean(true);
     Thread progress =
         Thread.ofVirtual()
-            .start(
-                () -> {
-                  long acknowledged = history.acknowledgedPuts();
-                  long atNanos = startNanos;
-                  while (running.get()) {
-                    Await.pause(PROGRESS_INTERVAL_MILLIS);
-                    long now = history.nowNanos();
-                    long count = history.acknowledgedPuts();
-                    double rate = (count - acknowledged) * 1e9 / Math.max(1, now - atNanos);
-                    acknowledged = count;
-                    atNanos = now;
-                    if (running.get()) {
-                      terminal.progress(progressLine(now - startNanos, rate));
-                    }
-                  }
-                });
+            .start(() -> {
+              long acknowledged = history.acknowledgedPuts();
+              long atNanos = startNanos;
+              while (running.get()) {
+                Await.pause(PROGRESS_INTERVAL_MILLIS);
+                long now = history.nowNanos();
+                long count = history.acknowledgedPuts();
+                double rate = (count - acknowledged) * 1e9 / Math.max(1, now - atNanos);
+                acknowledged = count;
+                atNanos = now;
+                if (running.get()) {
+                  terminal.progress(progressLine(now - startNanos, rate));
+                }
+              }
+            });
     try {
       return work.get();
     } finally {

@@ -86,13 +86,12 @@ public final class Picture {
   private String area(double highest) {
     String tops =
         IntStream.range(0, BUCKETS)
-            .mapToObj(
-                i -> {
-                  double from = LEFT + (double) plotWidth() * i / BUCKETS;
-                  double to = LEFT + (double) plotWidth() * (i + 1) / BUCKETS;
-                  double y = TOP + CHART * (1 - series[i] / highest);
-                  return String.format(Locale.ROOT, "L%.1f %.1fL%.1f %.1f", from, y, to, y);
-                })
+            .mapToObj(i -> {
+              double from = LEFT + (double) plotWidth() * i / BUCKETS;
+              double to = LEFT + (double) plotWidth() * (i + 1) / BUCKETS;
+              double y = TOP + CHART * (1 - series[i] / highest);
+              return String.format(Locale.ROOT, "L%.1f %.1fL%.1f %.1f", from, y, to, y);
+            })
             .collect(Collectors.joining());
     return "M%d %d%sL%d %dZ".formatted(LEFT, TOP + CHART, tops, WIDTH - RIGHT, TOP + CHART);
   }

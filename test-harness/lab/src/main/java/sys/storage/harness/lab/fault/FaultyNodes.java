@@ -26,17 +26,15 @@ final class FaultyNodes {
   List<FaultyNode> named(Collection<String> names) {
     List<MemberView> now = members.observe();
     return names.stream()
-        .map(
-            name ->
-                now.stream()
-                    .filter(member -> member.name().equals(name))
-                    .findFirst()
-                    .map(this::of)
-                    .orElseThrow(
-                        () ->
-                            new FaultFailed(
-                                "there is no member %s; the members are %s"
-                                    .formatted(name, now.stream().map(MemberView::name).toList()))))
+        .map(name ->
+            now.stream()
+                .filter(member -> member.name().equals(name))
+                .findFirst()
+                .map(this::of)
+                .orElseThrow(() ->
+                    new FaultFailed(
+                        "there is no member %s; the members are %s"
+                            .formatted(name, now.stream().map(MemberView::name).toList()))))
         .toList();
   }
 

@@ -74,10 +74,9 @@ public final class Impairment {
     FaultyNode node = nodes.named(name);
     List<FaultRule> rules =
         peers.stream()
-            .flatMap(
-                peer ->
-                    Stream.of(Direction.values())
-                        .map(way -> FaultRule.ofMessages(kind, way, peer, millis)))
+            .flatMap(peer ->
+                Stream.of(Direction.values())
+                    .map(way -> FaultRule.ofMessages(kind, way, peer, millis)))
             .map(rule -> percent == 100 ? rule : rule.forPercent(percent))
             .toList();
     node.inject(TOKEN, ttl, rules);

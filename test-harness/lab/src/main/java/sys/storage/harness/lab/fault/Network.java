@@ -133,11 +133,10 @@ public final class Network {
   private static Stream<FaultReport.Rule> drops(
       FaultReport report, Direction direction, String peer) {
     return report.rules().stream()
-        .filter(
-            rule ->
-                rule.rule().kind() == FaultRule.Kind.DROP
-                    && rule.rule().direction().filter(direction::equals).isPresent()
-                    && rule.rule().peer().map(peer::equals).orElse(true));
+        .filter(rule ->
+            rule.rule().kind() == FaultRule.Kind.DROP
+                && rule.rule().direction().filter(direction::equals).isPresent()
+                && rule.rule().peer().map(peer::equals).orElse(true));
   }
 
   private static boolean isCut(FaultyNode a, FaultyNode b) {
@@ -153,10 +152,9 @@ public final class Network {
             ENTRIES_TOKEN,
             ttl,
             to.stream()
-                .map(
-                    peer ->
-                        FaultRule.drop(Direction.SEND, peer)
-                            .only(MessageKind.APPEND_REQUEST, MessageKind.SNAPSHOT_CHUNK))
+                .map(peer ->
+                    FaultRule.drop(Direction.SEND, peer)
+                        .only(MessageKind.APPEND_REQUEST, MessageKind.SNAPSHOT_CHUNK))
                 .toList());
   }
 
@@ -173,10 +171,9 @@ public final class Network {
         DELAY_TOKEN,
         ttl,
         others.stream()
-            .flatMap(
-                other ->
-                    Stream.of(Direction.values())
-                        .map(way -> FaultRule.delay(way, other.name(), millis)))
+            .flatMap(other ->
+                Stream.of(Direction.values())
+                    .map(way -> FaultRule.delay(way, other.name(), millis)))
             .toList());
     UUID clusterId = nodes.clusterId();
     for (FaultyNode other : others) {

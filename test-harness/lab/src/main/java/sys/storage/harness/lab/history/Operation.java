@@ -33,11 +33,10 @@ public record Operation(
     }
     return recorded
         .output()
-        .<Outcome>map(
-            output ->
-                output instanceof Output.Applied(boolean applied) && !applied
-                    ? new Outcome.NotApplied()
-                    : new Outcome.Ok())
+        .<Outcome>map(output ->
+            output instanceof Output.Applied(boolean applied) && !applied
+                ? new Outcome.NotApplied()
+                : new Outcome.Ok())
         .orElseGet(Outcome.Failed::new);
   }
 

@@ -57,12 +57,11 @@ final class OrphanedProcesses {
     Path directory = real(home.directory());
     Path pods = directory.resolve(home.directory().relativize(home.controlPlaneData()));
     return ProcessOutput.all().stream()
-        .filter(
-            output ->
-                output.file().startsWith(pods)
-                    || (directory.equals(output.file().getParent())
-                        && (output.file().endsWith(ControlPlane.NAME + ".log")
-                            || output.file().endsWith(OperatorProcess.NAME + ".log"))))
+        .filter(output ->
+            output.file().startsWith(pods)
+                || (directory.equals(output.file().getParent())
+                    && (output.file().endsWith(ControlPlane.NAME + ".log")
+                        || output.file().endsWith(OperatorProcess.NAME + ".log"))))
         .map(ProcessOutput::process)
         .filter(process -> !ProcessEnd.hasCome(process))
         .toList();

@@ -62,8 +62,7 @@ public final class ResourceDefinition {
         .map(CustomResourceDefinitionStatus::getConditions)
         .stream()
         .flatMap(List::stream)
-        .anyMatch(
-            condition ->
-                condition.getType().equals("Established") && condition.getStatus().equals("True"));
+        .anyMatch(condition ->
+            condition.getType().equals("Established") && condition.getStatus().equals("True"));
   }
 }

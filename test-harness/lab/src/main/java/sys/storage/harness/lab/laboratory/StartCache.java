@@ -101,15 +101,14 @@ public final class StartCache {
     Thread.ofPlatform()
         .daemon()
         .name("training")
-        .start(
-            () -> {
-              try {
-                train(file);
-                run.complete(null);
-              } catch (IOException | RuntimeException e) {
-                run.completeExceptionally(e);
-              }
-            });
+        .start(() -> {
+          try {
+            train(file);
+            run.complete(null);
+          } catch (IOException | RuntimeException e) {
+            run.completeExceptionally(e);
+          }
+        });
     try {
       run.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {

@@ -125,10 +125,9 @@ final class TrainingCluster implements AutoCloseable {
         var clients = Executors.newVirtualThreadPerTaskExecutor()) {
       CompletableFuture.allOf(
               IntStream.range(0, CLIENTS)
-                  .mapToObj(
-                      client ->
-                          CompletableFuture.runAsync(
-                              () -> write(kv, "key-" + client, WRITES_PER_CLIENT), clients))
+                  .mapToObj(client ->
+                      CompletableFuture.runAsync(
+                          () -> write(kv, "key-" + client, WRITES_PER_CLIENT), clients))
                   .toArray(CompletableFuture[]::new))
           .join();
     }

@@ -116,14 +116,13 @@ final class Clients {
   private boolean isDue(Client client, long nowNanos) {
     return player
         .outcome(client.name)
-        .map(
-            outcome ->
-                switch (outcome) {
-                  case Outcome.Waiting _ -> false;
-                  case Outcome.Acknowledged _, Outcome.Answered _ -> true;
-                  case Outcome.Refused _, Outcome.Unknown _, Outcome.Done _ ->
-                      nowNanos >= client.againNanos;
-                })
+        .map(outcome ->
+            switch (outcome) {
+              case Outcome.Waiting _ -> false;
+              case Outcome.Acknowledged _, Outcome.Answered _ -> true;
+              case Outcome.Refused _, Outcome.Unknown _, Outcome.Done _ ->
+                  nowNanos >= client.againNanos;
+            })
         .orElse(false);
   }
 
@@ -219,9 +218,8 @@ final class Clients {
   /** Returns all requests so far, with their outcomes. */
   List<Request> requests(ClusterDisplayFrame now) {
     return clients.stream()
-        .map(
-            it ->
-                new Request(it.write, it.value, it.side, it.answeredBy, it.index, isLost(it, now)))
+        .map(it ->
+            new Request(it.write, it.value, it.side, it.answeredBy, it.index, isLost(it, now)))
         .toList();
   }
 

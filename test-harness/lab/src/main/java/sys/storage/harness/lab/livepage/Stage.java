@@ -144,11 +144,10 @@ final class Stage implements AutoCloseable {
   private boolean isQuiet() {
     long clicked = pressed.isEmpty() ? 0 : pressed.getLast().atNanos();
     return runs.stream()
-        .allMatch(
-            run -> {
-              long quiet = run.nowNanos() - Math.max(run.lastChangeNanos(), clicked);
-              return quiet >= QUIET_NANOS || (quiet >= SETTLED_NANOS && run.isSettled());
-            });
+        .allMatch(run -> {
+          long quiet = run.nowNanos() - Math.max(run.lastChangeNanos(), clicked);
+          return quiet >= QUIET_NANOS || (quiet >= SETTLED_NANOS && run.isSettled());
+        });
   }
 
   @Override

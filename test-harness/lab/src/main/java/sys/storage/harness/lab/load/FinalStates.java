@@ -35,11 +35,10 @@ public record FinalStates(FinalState reference, SortedMap<String, FinalState> me
     for (MemberView member : converged(cluster, members, reference.revision())) {
       members
           .apiAddress(member)
-          .ifPresent(
-              address ->
-                  states.put(
-                      member.name(),
-                      StateReader.ofMember(members.tls(), address, keys, reference.revision())));
+          .ifPresent(address ->
+              states.put(
+                  member.name(),
+                  StateReader.ofMember(members.tls(), address, keys, reference.revision())));
     }
     return new FinalStates(reference, states);
   }

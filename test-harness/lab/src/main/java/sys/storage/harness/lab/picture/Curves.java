@@ -50,10 +50,9 @@ public final class Curves {
       String style = "s" + i;
       List<Point> points =
           curves.get(i).points().stream()
-              .map(
-                  point ->
-                      new Point(
-                          LEFT + width * point.x() / right, TOP + PLOT * (1 - point.y() / highest)))
+              .map(point ->
+                  new Point(
+                      LEFT + width * point.x() / right, TOP + PLOT * (1 - point.y() / highest)))
               .toList();
       String corners =
           points.stream()

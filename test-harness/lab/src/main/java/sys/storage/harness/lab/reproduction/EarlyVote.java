@@ -116,12 +116,8 @@ final class EarlyVote implements Schedule {
         "0 and 1 throw an acknowledged entry away",
         () ->
             List.of(0, 1).stream()
-                .allMatch(
-                    member ->
-                        scene
-                            .look(member)
-                            .filter(seen -> !seen.violations().isEmpty())
-                            .isPresent()));
+                .allMatch(member ->
+                    scene.look(member).filter(seen -> !seen.violations().isEmpty()).isPresent()));
     script.await(
         "a leader after healing",
         () -> Schedule.leaderAmong(scene, Set.of(0, 1, 2, 3, 4)).isPresent());

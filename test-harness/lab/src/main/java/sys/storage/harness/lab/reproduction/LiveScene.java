@@ -110,11 +110,10 @@ final class LiveScene implements Scene, AutoCloseable {
 
   private Optional<NodeStatus> status(int member) {
     return pod(member).flatMap(members::admin).map(admin -> admin.status(false)).stream()
-        .flatMap(
-            answer ->
-                answer instanceof Answer.Ok<NodeStatus>(NodeStatus status)
-                    ? Optional.of(status).stream()
-                    : Optional.<NodeStatus>empty().stream())
+        .flatMap(answer ->
+            answer instanceof Answer.Ok<NodeStatus>(NodeStatus status)
+                ? Optional.of(status).stream()
+                : Optional.<NodeStatus>empty().stream())
         .findFirst();
   }
 

@@ -111,12 +111,11 @@ final class NoJoint implements Schedule {
       boolean known =
           scene
               .look(member)
-              .filter(
-                  seen ->
-                      seen.learners() == 2
-                          && seen.voters().size() == 3
-                          && seen.commitIndex() == seen.lastIndex()
-                          && seen.commitIndex() >= seen.configurationIndex())
+              .filter(seen ->
+                  seen.learners() == 2
+                      && seen.voters().size() == 3
+                      && seen.commitIndex() == seen.lastIndex()
+                      && seen.commitIndex() >= seen.configurationIndex())
               .isPresent();
       if (!known) {
         return Optional.of(
@@ -244,12 +243,8 @@ final class NoJoint implements Schedule {
         "a member throws an acknowledged entry away",
         () ->
             ALL.stream()
-                .anyMatch(
-                    member ->
-                        scene
-                            .look(member)
-                            .filter(seen -> !seen.violations().isEmpty())
-                            .isPresent()));
+                .anyMatch(member ->
+                    scene.look(member).filter(seen -> !seen.violations().isEmpty()).isPresent()));
     script.await("a leader of all", () -> Schedule.leaderAmong(scene, ALL).isPresent());
     Optional<String> left = script.answeredInTime(Schedule.leaderAmong(scene, ALL).orElse(2), KEY);
     return left.equals(Optional.of("a")) ? "b" : "a";
@@ -257,15 +252,12 @@ final class NoJoint implements Schedule {
 
   private static boolean statesDiffer(Scene scene) {
     return ALL.stream()
-        .anyMatch(
-            member ->
-                scene
-                    .look(member)
-                    .filter(
-                        seen ->
-                            seen.violations().stream()
-                                .anyMatch(text -> text.contains("the state of")))
-                    .isPresent());
+        .anyMatch(member ->
+            scene
+                .look(member)
+                .filter(seen ->
+                    seen.violations().stream().anyMatch(text -> text.contains("the state of")))
+                .isPresent());
   }
 
   private static Optional<Evidence> control(Script script) {

@@ -48,16 +48,15 @@ final class ReportPage {
         paragraph(
             "Time runs downwards; each column is a member. A red wall marks a partition that blocks messages in both directions; green arrows are votes, grey ones are vote requests. A frame encloses the voters among which a member needs a majority. Filled dots are the voters that the member can reach. Distances are not to scale. Vote times come from the members' own clocks."));
     html.append(SpaceTime.of(run));
-    control.ifPresent(
-        safe -> {
-          html.append("<h2>The control: the same schedule with safetyMode: safe</h2>");
-          html.append(
-              paragraph(
-                  "The checker says: %s. %s"
-                      .formatted(
-                          safe.kind(), safe.failure().orElse("No acknowledged write was lost."))));
-          html.append(SpaceTime.of(safe));
-        });
+    control.ifPresent(safe -> {
+      html.append("<h2>The control: the same schedule with safetyMode: safe</h2>");
+      html.append(
+          paragraph(
+              "The checker says: %s. %s"
+                  .formatted(
+                      safe.kind(), safe.failure().orElse("No acknowledged write was lost."))));
+      html.append(SpaceTime.of(safe));
+    });
     html.append("<h2>The history that clients saw (client n sends its requests to member n)</h2>");
     return html.toString();
   }

@@ -116,15 +116,14 @@ public final class Reproduction {
 
   private void explain(RunResult run) {
     run.evidence()
-        .ifPresent(
-            evidence -> {
-              terminal.line();
-              terminal.line(terminal.paint(Ink.STRONG, "two commits at one index"));
-              terminal.line("  " + evidence.first());
-              terminal.line("  " + evidence.second());
-              terminal.line(terminal.paint(Ink.STRONG, "what a user lost"));
-              terminal.line("  " + evidence.loss());
-            });
+        .ifPresent(evidence -> {
+          terminal.line();
+          terminal.line(terminal.paint(Ink.STRONG, "two commits at one index"));
+          terminal.line("  " + evidence.first());
+          terminal.line("  " + evidence.second());
+          terminal.line(terminal.paint(Ink.STRONG, "what a user lost"));
+          terminal.line("  " + evidence.loss());
+        });
     if (run.verdict().isPresent()
         && run.verdict().get() instanceof Verdict.Violation<Input, Output> violation) {
       terminal.line(terminal.paint(Ink.STRONG, "the checker's verdict on the history"));

@@ -61,10 +61,9 @@ interface Schedule {
   static Optional<Integer> leaderAmong(Scene scene, Set<Integer> members) {
     record Leader(int member, long term) {}
     return members.stream()
-        .flatMap(
-            member ->
-                scene.look(member).filter(Seen::leads).stream()
-                    .map(seen -> new Leader(member, seen.term())))
+        .flatMap(member ->
+            scene.look(member).filter(Seen::leads).stream()
+                .map(seen -> new Leader(member, seen.term())))
         .max((a, b) -> Long.compare(a.term(), b.term()))
         .map(Leader::member);
   }

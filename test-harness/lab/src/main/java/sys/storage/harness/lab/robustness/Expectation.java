@@ -53,19 +53,16 @@ enum Expectation {
     Verdict verdict = outcome.verdict();
     Verdict.Counts counts = verdict.counts();
     return unless(verdict.linearization().passed(), "the history was not shown to be linearizable")
-        .or(
-            () ->
-                unless(
-                    verdict.serializable().passed(), "the serializable validation did not succeed"))
+        .or(() ->
+            unless(verdict.serializable().passed(), "the serializable validation did not succeed"))
         .or(outcome::fork)
         .or(outcome::disorder)
-        .or(
-            () ->
-                unless(
-                    counts.persistedRequests() >= LEAST_INPUT
-                        && counts.readsAtRevision() >= LEAST_INPUT
-                        && counts.events() >= LEAST_INPUT,
-                    "there was too little traffic to prove anything"));
+        .or(() ->
+            unless(
+                counts.persistedRequests() >= LEAST_INPUT
+                    && counts.readsAtRevision() >= LEAST_INPUT
+                    && counts.events() >= LEAST_INPUT,
+                "there was too little traffic to prove anything"));
   }
 
   private static Optional<String> unless(boolean holds, String objection) {

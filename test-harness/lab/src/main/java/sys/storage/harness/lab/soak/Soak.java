@@ -153,16 +153,15 @@ public final class Soak {
     return Thread.ofPlatform()
         .daemon()
         .name(name)
-        .start(
-            () -> {
-              try {
-                work.run();
-              } catch (StepFailed e) {
-                failures.add(name + ": " + e.reason());
-              } catch (RuntimeException e) {
-                failures.add(name + ": " + e);
-              }
-            });
+        .start(() -> {
+          try {
+            work.run();
+          } catch (StepFailed e) {
+            failures.add(name + ": " + e.reason());
+          } catch (RuntimeException e) {
+            failures.add(name + ": " + e);
+          }
+        });
   }
 
   /** Removes all faults, and requires that the cluster serves clients again within a timeout. */

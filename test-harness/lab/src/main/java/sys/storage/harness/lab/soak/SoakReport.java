@@ -83,29 +83,27 @@ public final class SoakReport {
     }
     counts.values().removeIf(Map::isEmpty);
     var table = new Table().head("", ">DONE", ">CONDITION FAILED", ">REFUSED", ">UNKNOWN");
-    counts.forEach(
-        (name, by) ->
-            table.row(
-                Cell.of(name),
-                count(by.getOrDefault("done", 0L)),
-                count(by.getOrDefault("not applied", 0L)),
-                count(by.getOrDefault("refused", 0L)),
-                count(by.getOrDefault("unknown", 0L))));
+    counts.forEach((name, by) ->
+        table.row(
+            Cell.of(name),
+            count(by.getOrDefault("done", 0L)),
+            count(by.getOrDefault("not applied", 0L)),
+            count(by.getOrDefault("refused", 0L)),
+            count(by.getOrDefault("unknown", 0L))));
     terminal.lines(table.render(terminal, INDENT));
     result
         .loaded()
-        .ifPresent(
-            window ->
-                terminal.line(
-                    String.format(
-                        Locale.ROOT,
-                        "%s%,d answered in %.0f s, %,.0f/s; the longest time without an"
-                            + " acknowledged put %.1f s",
-                        INDENT,
-                        result.answered(),
-                        window.nanos() / 1e9,
-                        result.answered() * 1e9 / window.nanos(),
-                        Pauses.of(result.operations()).longestNanos(window) / 1e9)));
+        .ifPresent(window ->
+            terminal.line(
+                String.format(
+                    Locale.ROOT,
+                    "%s%,d answered in %.0f s, %,.0f/s; the longest time without an"
+                        + " acknowledged put %.1f s",
+                    INDENT,
+                    result.answered(),
+                    window.nanos() / 1e9,
+                    result.answered() * 1e9 / window.nanos(),
+                    Pauses.of(result.operations()).longestNanos(window) / 1e9)));
   }
 
   private static String outcome(Operation operation) {
@@ -168,11 +166,10 @@ public final class SoakReport {
     List<Verdict.Finding> findings = judgement.verdict().findings();
     findings.stream()
         .limit(SHOWN)
-        .forEach(
-            finding ->
-                bad(
-                    "key %s: the revision order is not a valid linearization: %s"
-                        .formatted(finding.partition(), finding.fault())));
+        .forEach(finding ->
+            bad(
+                "key %s: the revision order is not a valid linearization: %s"
+                    .formatted(finding.partition(), finding.fault())));
     if (findings.size() > SHOWN) {
       bad("… and of %,d more keys".formatted(findings.size() - SHOWN));
     }

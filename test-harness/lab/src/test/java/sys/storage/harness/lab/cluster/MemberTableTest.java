@@ -53,13 +53,12 @@ class MemberTableTest {
             List.of());
     List<MemberView> members =
         IntStream.range(0, 4)
-            .mapToObj(
-                ordinal ->
-                    new MemberView(
-                        pod("demo-" + ordinal),
-                        new Answer.Ok<>(status(member(ordinal), joint, 123_456_789)),
-                        OptionalLong.of(12_345),
-                        OptionalLong.of(1_234_000_000)))
+            .mapToObj(ordinal ->
+                new MemberView(
+                    pod("demo-" + ordinal),
+                    new Answer.Ok<>(status(member(ordinal), joint, 123_456_789)),
+                    OptionalLong.of(12_345),
+                    OptionalLong.of(1_234_000_000)))
             .toList();
     List<String> lines = MemberTable.render(plain, "demo", RaftClusterStatus.EMPTY, members);
     assertThat(lines).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));

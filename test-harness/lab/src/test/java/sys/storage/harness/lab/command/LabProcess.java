@@ -115,16 +115,15 @@ final class LabProcess {
     Eventually.await(what)
         .atMost(LIMIT)
         .pollInterval(Duration.ofMillis(5))
-        .until(
-            () -> {
-              if (happened.getAsBoolean()) {
-                return true;
-              }
-              if (!process.isAlive()) {
-                throw new AssertionError("it ended early: " + output());
-              }
-              return false;
-            });
+        .until(() -> {
+          if (happened.getAsBoolean()) {
+            return true;
+          }
+          if (!process.isAlive()) {
+            throw new AssertionError("it ended early: " + output());
+          }
+          return false;
+        });
   }
 
   /** Processes that have the directory in their arguments or variables. Linux alone tells. */
@@ -133,10 +132,9 @@ final class LabProcess {
     try (Stream<Path> listed = Files.list(PROC)) {
       return listed
           .filter(path -> path.getFileName().toString().matches("[0-9]+"))
-          .filter(
-              path ->
-                  mentions(path, "cmdline", directory.toString())
-                      || mentions(path, "environ", directory.toString()))
+          .filter(path ->
+              mentions(path, "cmdline", directory.toString())
+                  || mentions(path, "environ", directory.toString()))
           .map(path -> Long.parseLong(path.getFileName().toString()))
           .filter(pid -> pid != ProcessHandle.current().pid())
           .toList();

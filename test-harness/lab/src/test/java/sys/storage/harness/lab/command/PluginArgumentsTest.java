@@ -129,9 +129,8 @@ class PluginArgumentsTest {
 
     assertThat(calls).containsSequence("input: secret", "input: one", "input: two");
     assertThat(calls)
-        .anyMatch(
-            it ->
-                it.matches(".* rewind .*--changes=-.*--store=/backups --backup=demo-1234abcd .*"));
+        .anyMatch(it ->
+            it.matches(".* rewind .*--changes=-.*--store=/backups --backup=demo-1234abcd .*"));
     assertThat(calls.getLast()).contains("delete pod/demo-command-x");
   }
 

@@ -45,7 +45,8 @@ class SuiteSelectionTest {
         """
         mkdir bin scripts test-harness && echo target >.gitignore
         for file in pom.xml bin/test-release scripts/suites scripts/exclusive test-harness/suites.txt; do cp "$0/$file" $file; done
-        git init -q""");
+        git init -q\
+        """);
     run(0, COMMIT);
   }
 
@@ -65,7 +66,8 @@ class SuiteSelectionTest {
             mkdir -p target/bin
             for program in go cargo docker patroni prometheus minio azurite-blob age; do ln -s /bin/true target/bin/$program; done
             export PATH=$PWD/target/bin:$PATH CONFORMANCE_DATA=x ETCD_BIN=x E2E_KUBECONFIG=x KUBE_UP=x ARM64_JAVA_HOME=x
-            bin/test-release --dry-run""");
+            bin/test-release --dry-run\
+            """);
 
     assertThat(table).contains("test-stores", "to run").doesNotContain("needs");
   }
@@ -199,7 +201,8 @@ class SuiteSelectionTest {
             0,
             """
             scripts/suites list && echo test-release
-            grep -ohE 'run: make [a-z -]*' "$0/.github/workflows/suites.yml" "$0/.github/workflows/nightly.yml" | xargs -n 1""");
+            grep -ohE 'run: make [a-z -]*' "$0/.github/workflows/suites.yml" "$0/.github/workflows/nightly.yml" | xargs -n 1\
+            """);
     assertThat(deep.lines()).hasSizeGreaterThan(25).isSubsetOf(scheduled.lines().toList());
   }
 

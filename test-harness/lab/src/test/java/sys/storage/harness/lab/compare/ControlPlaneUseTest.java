@@ -24,10 +24,10 @@ class ControlPlaneUseTest {
 
   private static String series(String method, String count, String seconds) {
     return """
-        grpc_server_handling_seconds_bucket{grpc_method="%1$s",le="+Inf"} %2$s
-        grpc_server_handling_seconds_count{grpc_method="%1$s"} %2$s
-        grpc_server_handling_seconds_sum{grpc_method="%1$s"} %3$s
-        """
+    grpc_server_handling_seconds_bucket{grpc_method="%1$s",le="+Inf"} %2$s
+    grpc_server_handling_seconds_count{grpc_method="%1$s"} %2$s
+    grpc_server_handling_seconds_sum{grpc_method="%1$s"} %3$s
+    """
         .formatted(method, count, seconds);
   }
 }

@@ -96,9 +96,8 @@ final class PublicSurface {
             .<Class<?>>map(JavaClass::reflect)
             .filter(PublicSurface::isPublic)
             .flatMap(type -> members(type).map(member -> type.getName() + " " + member))
-            .map(
-                line ->
-                    line.replaceAll("java\\.(lang|util)\\.|sys\\.storage\\.(raft|harness)\\.", ""));
+            .map(line ->
+                line.replaceAll("java\\.(lang|util)\\.|sys\\.storage\\.(raft|harness)\\.", ""));
   }
 
   private static boolean isPublic(Class<?> type) {
@@ -158,11 +157,10 @@ final class PublicSurface {
             .path("spec");
     return spec.path("versions")
         .valueStream()
-        .flatMap(
-            version ->
-                fields(
-                    spec.at("/names/kind").asText() + "/" + version.path("name").asText(),
-                    version.at("/schema/openAPIV3Schema")));
+        .flatMap(version ->
+            fields(
+                spec.at("/names/kind").asText() + "/" + version.path("name").asText(),
+                version.at("/schema/openAPIV3Schema")));
   }
 
   static Stream<String> chartValues(Path root) throws IOException {
@@ -192,11 +190,10 @@ final class PublicSurface {
     return Files.readAllLines(root.resolve("docs/reference/metrics.md")).stream()
         .filter(line -> line.startsWith("| `"))
         .map(row -> found(Pattern.compile("`(\\w+)`"), row).toList())
-        .flatMap(
-            names ->
-                Stream.concat(
-                    Stream.of(names.getFirst()),
-                    names.stream().skip(1).map(it -> names.getFirst() + " " + it)));
+        .flatMap(names ->
+            Stream.concat(
+                Stream.of(names.getFirst()),
+                names.stream().skip(1).map(it -> names.getFirst() + " " + it)));
   }
 
   static Stream<String> makeTargets(String makefile) {

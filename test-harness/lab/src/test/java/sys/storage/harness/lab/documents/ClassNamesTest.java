@@ -41,12 +41,11 @@ final class ClassNamesTest {
 
     assertThat(found(WITH_FOLDERS, LinksTest.documents()))
         .hasSizeGreaterThan(20)
-        .allMatch(
-            name ->
-                files.stream()
-                    .anyMatch(
-                        Pattern.compile("/" + name.replace("/", "/(.*/)?") + "\\.java$")
-                            .asPredicate()));
+        .allMatch(name ->
+            files.stream()
+                .anyMatch(
+                    Pattern.compile("/" + name.replace("/", "/(.*/)?") + "\\.java$")
+                        .asPredicate()));
   }
 
   /** Such a name can also be a condition, an RPC or an alert, so any use in the sources counts. */

@@ -47,7 +47,8 @@ final class ConditionsPageTest {
         %s
         A RaftBackup has one of these:
 
-        %s"""
+        %s\
+        """
             .formatted(
                 Stream.of(ReportedIn.values()).map(ConditionsPageTest::link).collect(joining(", ")),
                 Stream.of(ReportedIn.values()).map(ConditionsPageTest::section).collect(joining()),

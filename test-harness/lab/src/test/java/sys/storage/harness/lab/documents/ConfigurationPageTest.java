@@ -58,7 +58,8 @@ final class ConfigurationPageTest {
         %s%s
         ## Java and the build
 
-        %s"""
+        %s\
+        """
             .formatted(
                 sections(member),
                 sections(new CommandLine(sys.storage.raftcluster.operator.Main.class)),

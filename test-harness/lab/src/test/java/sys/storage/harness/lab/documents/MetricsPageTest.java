@@ -76,7 +76,8 @@ final class MetricsPageTest {
         %s
         ## The operator
 
-        %s"""
+        %s\
+        """
             .formatted(table(leader), table(scrapeOperator()));
     GeneratedPage.assertCurrent("metrics.md", generated);
   }
@@ -121,24 +122,23 @@ final class MetricsPageTest {
       var found = new ArrayList<String>();
       await("the metrics of a leader")
           .ignoreExceptionsInstanceOf(IOException.class)
-          .until(
-              () -> {
-                for (LocalMembers.Node node : nodes) {
-                  send(http, "GET", node.api().resolve("/kv/k"));
-                  send(http, "POST", node.etcd().resolve("/v3/maintenance/status"));
-                  String scrape = send(http, "GET", node.api().resolve("/metrics"));
-                  if (Stream.of(
-                          "raft_peer_lag",
-                          "raft_peer_clock",
-                          "raft_peer_round_trip",
-                          "grpc_server_handling",
-                          "raft_http_requests")
-                      .allMatch(scrape::contains)) {
-                    return found.add(scrape);
-                  }
-                }
-                return false;
-              });
+          .until(() -> {
+            for (LocalMembers.Node node : nodes) {
+              send(http, "GET", node.api().resolve("/kv/k"));
+              send(http, "POST", node.etcd().resolve("/v3/maintenance/status"));
+              String scrape = send(http, "GET", node.api().resolve("/metrics"));
+              if (Stream.of(
+                      "raft_peer_lag",
+                      "raft_peer_clock",
+                      "raft_peer_round_trip",
+                      "grpc_server_handling",
+                      "raft_http_requests")
+                  .allMatch(scrape::contains)) {
+                return found.add(scrape);
+              }
+            }
+            return false;
+          });
       return found.getFirst();
     }
   }

@@ -152,12 +152,10 @@ class ExtremeFieldsTest {
       await("each %s has a condition".formatted(kind))
           .atMost(Duration.ofMinutes(1))
           .pollInterval(Duration.ofSeconds(2))
-          .untilAsserted(
-              () ->
-                  assertThat(
-                          stored(fleet, kind).filter(it -> it.at("/status/conditions").isEmpty()))
-                      .map(it -> it.at("/metadata/name").asText())
-                      .isEmpty());
+          .untilAsserted(() ->
+              assertThat(stored(fleet, kind).filter(it -> it.at("/status/conditions").isEmpty()))
+                  .map(it -> it.at("/metadata/name").asText())
+                  .isEmpty());
     }
   }
 

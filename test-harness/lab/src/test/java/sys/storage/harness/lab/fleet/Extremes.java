@@ -38,15 +38,13 @@ final class Extremes {
 
   private static Stream<Extreme> ofFields(JsonNode schema, String path) {
     return schema.get("properties").properties().stream()
-        .flatMap(
-            field ->
-                of(field.getValue(), path + "." + field.getKey())
-                    .map(
-                        it ->
-                            new Extreme(
-                                it.path,
-                                it.sort,
-                                ((ObjectNode) least(schema)).set(field.getKey(), it.tree))));
+        .flatMap(field ->
+            of(field.getValue(), path + "." + field.getKey())
+                .map(it ->
+                    new Extreme(
+                        it.path,
+                        it.sort,
+                        ((ObjectNode) least(schema)).set(field.getKey(), it.tree))));
   }
 
   private static Stream<Extreme> ofMap(JsonNode schema, String path) {

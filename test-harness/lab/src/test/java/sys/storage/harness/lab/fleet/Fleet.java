@@ -162,7 +162,8 @@ final class Fleet implements AutoCloseable {
             """
             {"status": {"phase": "Running", "podIP": "%s", "startTime": "%2$s", "conditions": [
               {"type": "PodScheduled", "status": "True", "lastTransitionTime": "%2$s"},
-              {"type": "Ready", "status": "True", "lastTransitionTime": "%2$s"}]}}"""
+              {"type": "Ready", "status": "True", "lastTransitionTime": "%2$s"}]}}\
+            """
                 .formatted(address, Instant.now().truncatedTo(ChronoUnit.SECONDS)));
   }
 
@@ -237,7 +238,8 @@ final class Fleet implements AutoCloseable {
         {"name": "%s", "status": {"phase": "Succeeded", "revision": 7, "sizeBytes": 1000000, "name": "%s-1b2c3d4e/%1$s", \
         "checksum": "sha256:%s", "startedAt": "%4$s", "completedAt": "%4$s", "location": "pvc://backups/%1$s.snapshot", \
         "destination": {"persistentVolumeClaim": {"claimName": "backups"}}, "conditions": [{"type": "Complete", \
-        "status": "True", "reason": "Succeeded", "message": "the backup is complete", "lastTransitionTime": "%4$s"}]}}"""
+        "status": "True", "reason": "Succeeded", "message": "the backup is complete", "lastTransitionTime": "%4$s"}]}}\
+        """
             .formatted(
                 name, cluster, UUID.randomUUID(), Instant.now().truncatedTo(ChronoUnit.SECONDS));
     create(
@@ -285,13 +287,12 @@ final class Fleet implements AutoCloseable {
     await(what)
         .atMost(LIMIT)
         .pollInterval(Duration.ofMillis(100))
-        .until(
-            () -> {
-              if (!operator.isAlive()) {
-                throw new IllegalStateException("the operator has exited:\n" + operator.log());
-              }
-              return condition.call();
-            });
+        .until(() -> {
+          if (!operator.isAlive()) {
+            throw new IllegalStateException("the operator has exited:\n" + operator.log());
+          }
+          return condition.call();
+        });
   }
 
   /** Returns how many requests the API server has had whose labels contain the text. */

@@ -111,16 +111,15 @@ final class PlayedCluster implements AutoCloseable {
   private void untilClosed(Closeable socket, Step step) {
     sockets.add(socket);
     Thread.startVirtualThread(
-        new FutureTask<>(
-            () -> {
-              try (socket) {
-                while (true) {
-                  step.take();
-                }
-              } finally {
-                sockets.remove(socket);
-              }
-            }));
+        new FutureTask<>(() -> {
+          try (socket) {
+            while (true) {
+              step.take();
+            }
+          } finally {
+            sockets.remove(socket);
+          }
+        }));
   }
 
   private void serve(BufferedReader in, OutputStream out, int ordinal, String notAfter)

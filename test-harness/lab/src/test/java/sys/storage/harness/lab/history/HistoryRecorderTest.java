@@ -45,12 +45,11 @@ class HistoryRecorderTest {
       recorder.ok(1, new Output.Done(), 1);
       assertThat(recorder.operations())
           .singleElement()
-          .satisfies(
-              operation -> {
-                assertThat(operation.recorded().callTime())
-                    .isBetween(before, operation.recorded().returnTime());
-                assertThat(operation.acknowledgedPut()).isTrue();
-              });
+          .satisfies(operation -> {
+            assertThat(operation.recorded().callTime())
+                .isBetween(before, operation.recorded().returnTime());
+            assertThat(operation.acknowledgedPut()).isTrue();
+          });
     }
   }
 

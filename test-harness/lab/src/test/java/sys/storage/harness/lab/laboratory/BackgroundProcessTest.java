@@ -92,10 +92,9 @@ class BackgroundProcessTest {
 
   @Test
   void aPlaceThatCannotBeWrittenToIsNamed() {
-    assertThatThrownBy(
-            () ->
-                BackgroundProcess.start(
-                    directory.resolve("gone"), "sleeper", List.of("true"), Map.of()))
+    assertThatThrownBy(() ->
+            BackgroundProcess.start(
+                directory.resolve("gone"), "sleeper", List.of("true"), Map.of()))
         .isInstanceOf(LaboratoryException.class)
         .hasMessageContaining("cannot start the sleeper in " + directory.resolve("gone"))
         .hasMessageContaining("--home");

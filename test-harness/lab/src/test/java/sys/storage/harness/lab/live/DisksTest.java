@@ -87,11 +87,10 @@ class DisksTest {
     test.delete();
     assertThat(claims(laboratory, "keeper"))
         .hasSize(3)
-        .allSatisfy(
-            claim -> {
-              assertThat(claim.getMetadata().getOwnerReferences()).isEmpty();
-              assertThat(claim.getMetadata().getLabels()).doesNotContainKey(Labels.INSTANCE);
-            });
+        .allSatisfy(claim -> {
+          assertThat(claim.getMetadata().getOwnerReferences()).isEmpty();
+          assertThat(claim.getMetadata().getLabels()).doesNotContainKey(Labels.INSTANCE);
+        });
     test.create(3);
     assertThat(disks(test)).isEqualTo(before);
     test.assertNothingLost();
@@ -99,14 +98,13 @@ class DisksTest {
         "the claims belong to the new resource",
         () ->
             claims(laboratory, "keeper").stream()
-                .allMatch(
-                    claim ->
-                        test.cluster()
-                            .resource()
-                            .orElseThrow()
-                            .getMetadata()
-                            .getUid()
-                            .equals(claim.getMetadata().getAnnotations().get(ClaimOwner.MARK))));
+                .allMatch(claim ->
+                    test.cluster()
+                        .resource()
+                        .orElseThrow()
+                        .getMetadata()
+                        .getUid()
+                        .equals(claim.getMetadata().getAnnotations().get(ClaimOwner.MARK))));
     test.delete();
     test.awaitThat("the claims go with it", () -> claims(laboratory, "keeper").isEmpty());
   }

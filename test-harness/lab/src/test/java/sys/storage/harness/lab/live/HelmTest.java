@@ -123,13 +123,12 @@ class HelmTest {
 
   private void rollBackBrokenImage() {
     Commands.Said said = upgrade("spec.image=" + BROKEN_IMAGE);
-    check(
-        () -> {
-          assertNewImage();
-          assertThat(said.exitCode()).isNotZero();
-          // After a timeout, Helm would report the status InProgress.
-          assertThat(said.output()).contains("has been rolled back", "status: Failed");
-        });
+    check(() -> {
+      assertNewImage();
+      assertThat(said.exitCode()).isNotZero();
+      // After a timeout, Helm would report the status InProgress.
+      assertThat(said.output()).contains("has been rolled back", "status: Failed");
+    });
   }
 
   private void changeStorageClass() {
@@ -141,28 +140,26 @@ class HelmTest {
     List<String> oldVolumes = ofDataClaims(claim -> claim.getSpec().getVolumeName());
 
     succeed(upgrade("spec.replaceVolumes=true,spec.storageClassName=" + OTHER_CLASS));
-    check(
-        () -> {
-          assertVoters(members.observe(), 3);
-          assertThat(ofDataClaims(claim -> claim.getSpec().getStorageClassName()))
-              .containsOnly(OTHER_CLASS);
-          assertThat(ofDataClaims(claim -> claim.getSpec().getVolumeName()))
-              .doesNotContainAnyElementsOf(oldVolumes);
-          assertThat(kubernetes.persistentVolumes().list().getItems())
-              .as("retainStorage keeps the old volumes")
-              .extracting(volume -> volume.getMetadata().getName())
-              .containsAll(oldVolumes);
-        });
+    check(() -> {
+      assertVoters(members.observe(), 3);
+      assertThat(ofDataClaims(claim -> claim.getSpec().getStorageClassName()))
+          .containsOnly(OTHER_CLASS);
+      assertThat(ofDataClaims(claim -> claim.getSpec().getVolumeName()))
+          .doesNotContainAnyElementsOf(oldVolumes);
+      assertThat(kubernetes.persistentVolumes().list().getItems())
+          .as("retainStorage keeps the old volumes")
+          .extracting(volume -> volume.getMetadata().getName())
+          .containsAll(oldVolumes);
+    });
   }
 
   private void uninstall() {
     succeed(helm("uninstall"));
-    check(
-        () -> {
-          assertThat(test.cluster().resource()).isEmpty();
-          assertThat(ofDataClaims(PersistentVolumeClaim::isMarkedForDeletion)).containsOnly(false);
-          assertThat(claim(NAME + "-backups").isMarkedForDeletion()).isFalse();
-        });
+    check(() -> {
+      assertThat(test.cluster().resource()).isEmpty();
+      assertThat(ofDataClaims(PersistentVolumeClaim::isMarkedForDeletion)).containsOnly(false);
+      assertThat(claim(NAME + "-backups").isMarkedForDeletion()).isFalse();
+    });
   }
 
   private void assertNewImage() {

@@ -41,12 +41,11 @@ class KillTest {
 
   private static boolean restarted(TestCluster test, MemberView victim) {
     return test.members().stream()
-        .anyMatch(
-            member ->
-                member.name().equals(victim.name())
-                    && member.term() >= 0
-                    && (Restarts.of(member.pod()) > Restarts.of(victim.pod())
-                        || !uid(member).equals(uid(victim))));
+        .anyMatch(member ->
+            member.name().equals(victim.name())
+                && member.term() >= 0
+                && (Restarts.of(member.pod()) > Restarts.of(victim.pod())
+                    || !uid(member).equals(uid(victim))));
   }
 
   private static String uid(MemberView member) {

@@ -73,16 +73,15 @@ final class Machine {
     await("the API server is ready")
         .atMost(Duration.ofMinutes(2))
         .pollInterval(Duration.ofMillis(500))
-        .until(
-            () ->
-                Commands.attempt(
-                            Duration.ofMinutes(1),
-                            "kubectl",
-                            "get",
-                            "--raw=/readyz",
-                            "--request-timeout=10s")
-                        .exitCode()
-                    == 0);
+        .until(() ->
+            Commands.attempt(
+                        Duration.ofMinutes(1),
+                        "kubectl",
+                        "get",
+                        "--raw=/readyz",
+                        "--request-timeout=10s")
+                    .exitCode()
+                == 0);
     run(
         "kube-proc",
         "restart",
@@ -148,11 +147,10 @@ final class Machine {
     return ProcessHandle.allProcesses()
         .filter(process -> !command(process).endsWith("pause"))
         .map(ProcessHandle::pid)
-        .filter(
-            pid -> {
-              String group = controlGroup(pid);
-              return group.contains(podUid) || group.contains(underscored);
-            })
+        .filter(pid -> {
+          String group = controlGroup(pid);
+          return group.contains(podUid) || group.contains(underscored);
+        })
         .toList();
   }
 

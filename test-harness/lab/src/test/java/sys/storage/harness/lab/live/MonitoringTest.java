@@ -54,11 +54,10 @@ class MonitoringTest {
         await(query)
             .atMost(LIMIT)
             .ignoreExceptionsInstanceOf(IOException.class) // It is just starting.
-            .until(
-                () -> {
-                  askByEachApi(test);
-                  return !result(port, query).isEmpty();
-                });
+            .until(() -> {
+              askByEachApi(test);
+              return !result(port, query).isEmpty();
+            });
       }
     } finally {
       prometheus.destroy();

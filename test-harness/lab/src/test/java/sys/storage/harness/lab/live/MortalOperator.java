@@ -204,16 +204,15 @@ final class MortalOperator implements AutoCloseable {
     public void after(
         HttpRequest request, HttpResponse<?> response, AsyncBody.Consumer<List<ByteBuffer>> body) {
       ObjectWrite.of(request)
-          .ifPresent(
-              write -> {
-                calls.get().answered(response.code());
-                CallFault callFault = underWay.remove(write.name());
-                if (callFault == CallFault.KILLED_AFTER) {
-                  throw die();
-                } else if (callFault == CallFault.REPLY_LOST) {
-                  throw new IllegalStateException("connection reset");
-                }
-              });
+          .ifPresent(write -> {
+            calls.get().answered(response.code());
+            CallFault callFault = underWay.remove(write.name());
+            if (callFault == CallFault.KILLED_AFTER) {
+              throw die();
+            } else if (callFault == CallFault.REPLY_LOST) {
+              throw new IllegalStateException("connection reset");
+            }
+          });
     }
   }
 }

@@ -80,9 +80,8 @@ class NodeFailuresTest {
         "the replica has moved",
         () ->
             test.cluster().readReplicas().stream()
-                .anyMatch(
-                    pod ->
-                        Readiness.isPodReady(pod) && !victim.equals(pod.getSpec().getNodeName())));
+                .anyMatch(pod ->
+                    Readiness.isPodReady(pod) && !victim.equals(pod.getSpec().getNodeName())));
 
     workers.addBeside(victim);
     workers.delete(victim);
@@ -175,9 +174,8 @@ class NodeFailuresTest {
     test.awaitThat(
         "the crowded zone is reported", () -> test.reports("FaultTolerant", "MajorityInOneZone"));
     assertThat(test.cluster().status().members())
-        .allSatisfy(
-            member ->
-                assertThat(workers.zones()).containsEntry(member.kubernetesNode(), member.zone()));
+        .allSatisfy(member ->
+            assertThat(workers.zones()).containsEntry(member.kubernetesNode(), member.zone()));
     List<String> zone = workers.inZonesOf(2);
     List<String> former =
         test.cluster().status().members().stream()
@@ -331,11 +329,10 @@ class NodeFailuresTest {
             .build()) {
       return http.sendAsync(request, HttpResponse.BodyHandlers.discarding())
           .thenApply(HttpResponse::statusCode)
-          .exceptionally(
-              failure -> {
-                System.out.printf("e2e: no response to %s: %s%n", request, failure);
-                return 0;
-              })
+          .exceptionally(failure -> {
+            System.out.printf("e2e: no response to %s: %s%n", request, failure);
+            return 0;
+          })
           .join();
     }
   }

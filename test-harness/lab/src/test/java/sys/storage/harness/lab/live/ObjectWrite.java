@@ -74,11 +74,10 @@ final class ObjectWrite {
       object.withGracePeriod(0).delete();
       await("another pod of that name")
           .atMost(LIMIT)
-          .until(
-              () ->
-                  Optional.ofNullable(object.get())
-                      .filter(now -> !now.getMetadata().getUid().equals(before))
-                      .isPresent());
+          .until(() ->
+              Optional.ofNullable(object.get())
+                  .filter(now -> !now.getMetadata().getUid().equals(before))
+                  .isPresent());
     } else {
       object.delete();
     }

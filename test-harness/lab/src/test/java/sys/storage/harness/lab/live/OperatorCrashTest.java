@@ -238,10 +238,9 @@ class OperatorCrashTest {
     void look() {
       test.cluster()
           .pods()
-          .forEach(
-              pod ->
-                  uids.computeIfAbsent(pod.getMetadata().getName(), _ -> new HashSet<>())
-                      .add(pod.getMetadata().getUid()));
+          .forEach(pod ->
+              uids.computeIfAbsent(pod.getMetadata().getName(), _ -> new HashSet<>())
+                  .add(pod.getMetadata().getUid()));
     }
 
     /** Those that were not the last of their name. */

@@ -29,10 +29,9 @@ final class RecordedOperator {
     config.setImpersonateUsername(arguments[0]);
     KubernetesClient client =
         KubeClients.builder(config)
-            .withHttpClientBuilderConsumer(
-                http ->
-                    http.addOrReplaceInterceptor(
-                        "rights", new UsedRights(right -> System.out.println(MARK + right))))
+            .withHttpClientBuilderConsumer(http ->
+                http.addOrReplaceInterceptor(
+                    "rights", new UsedRights(right -> System.out.println(MARK + right))))
             .build();
     new RaftOperator(
             client,

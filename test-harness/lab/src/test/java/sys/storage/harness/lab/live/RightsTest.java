@@ -181,13 +181,10 @@ class RightsTest {
 
   private static Stream<String> rights(PolicyRule rule) {
     return rule.getApiGroups().stream()
-        .flatMap(
-            group ->
-                rule.getResources().stream()
-                    .flatMap(
-                        resource ->
-                            rule.getVerbs().stream()
-                                .map(verb -> UsedRights.right(verb, group, resource))));
+        .flatMap(group ->
+            rule.getResources().stream()
+                .flatMap(resource ->
+                    rule.getVerbs().stream().map(verb -> UsedRights.right(verb, group, resource))));
   }
 
   private static Set<String> used(Path output) throws IOException {

@@ -258,12 +258,11 @@ final class TestCluster implements AutoCloseable {
   /** What clients were not answered, or were told that it has failed, so far. */
   List<Operation> failedOperations() {
     return history.operations().stream()
-        .filter(
-            operation ->
-                switch (operation.outcome()) {
-                  case Operation.Outcome.Ok _, Operation.Outcome.NotApplied _ -> false;
-                  case Operation.Outcome.Failed _, Operation.Outcome.Unknown _ -> true;
-                })
+        .filter(operation ->
+            switch (operation.outcome()) {
+              case Operation.Outcome.Ok _, Operation.Outcome.NotApplied _ -> false;
+              case Operation.Outcome.Failed _, Operation.Outcome.Unknown _ -> true;
+            })
         .toList();
   }
 

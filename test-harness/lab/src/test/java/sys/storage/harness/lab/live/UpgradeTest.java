@@ -187,16 +187,15 @@ class UpgradeTest {
           .statefulSets()
           .inNamespace("default")
           .withName("mixed")
-          .edit(
-              set -> {
-                set.getSpec()
-                    .getTemplate()
-                    .getSpec()
-                    .getContainers()
-                    .getFirst()
-                    .setImage(Programs.NODE_IMAGE);
-                return set;
-              });
+          .edit(set -> {
+            set.getSpec()
+                .getTemplate()
+                .getSpec()
+                .getContainers()
+                .getFirst()
+                .setImage(Programs.NODE_IMAGE);
+            return set;
+          });
       test.moveLeader("mixed-0");
       laboratory.kubernetes().pods().inNamespace("default").withName("mixed-2").delete();
       test.awaitThat(
@@ -227,10 +226,9 @@ class UpgradeTest {
         var metrics = HttpRequest.newBuilder(uri(member, "/metrics")).build();
         await("the secret on the peer port")
             .atMost(ROLL_OUT)
-            .untilAsserted(
-                () ->
-                    assertThat(http.send(metrics, HttpResponse.BodyHandlers.ofString()).body())
-                        .containsPattern("(?m)^raft_peer_secret_required\\S* 1"));
+            .untilAsserted(() ->
+                assertThat(http.send(metrics, HttpResponse.BodyHandlers.ofString()).body())
+                    .containsPattern("(?m)^raft_peer_secret_required\\S* 1"));
       }
     }
   }
@@ -375,10 +373,9 @@ class UpgradeTest {
             .getItems();
     return claims.stream()
         .map(PersistentVolumeClaim::getMetadata)
-        .allMatch(
-            claim ->
-                claim.getOwnerReferences().isEmpty()
-                    && claim.getAnnotations().containsKey("storage.sys/raftcluster-uid"));
+        .allMatch(claim ->
+            claim.getOwnerReferences().isEmpty()
+                && claim.getAnnotations().containsKey("storage.sys/raftcluster-uid"));
   }
 
   private static boolean isTakenOver(Laboratory laboratory) {

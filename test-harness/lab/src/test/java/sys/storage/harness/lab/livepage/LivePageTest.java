@@ -88,11 +88,10 @@ class LivePageTest {
   /** Time stands still, and the tour waits for the reader. */
   private static void ready(Browser browser, String button) {
     Eventually.await("the tour comes to " + button)
-        .until(
-            () -> {
-              WebElement next = browser.element("#next");
-              return next.isEnabled() && next.getText().contains(button);
-            });
+        .until(() -> {
+          WebElement next = browser.element("#next");
+          return next.isEnabled() && next.getText().contains(button);
+        });
   }
 
   private static List<String> texts(Browser browser, String selector) {

@@ -36,10 +36,9 @@ class MemberPageTest {
       browser.open(nodes.getFirst().api());
       await(browser, ".reached .count", "✓ 3 of 3 members: a majority");
       Eventually.await("a leader with two followers is drawn")
-          .until(
-              () ->
-                  count(browser, ".member.leader", "") == 1
-                      && count(browser, ".member.follower", "") == 2);
+          .until(() ->
+              count(browser, ".member.leader", "") == 1
+                  && count(browser, ".member.follower", "") == 2);
       for (String value : List.of("red", "green", MARKUP)) {
         write(nodes.getFirst(), value);
       }

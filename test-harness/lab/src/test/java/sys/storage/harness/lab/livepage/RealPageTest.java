@@ -87,13 +87,12 @@ class RealPageTest {
   private static void await(Browser browser, String selector, String text) {
     Eventually.await(selector + " says " + text)
         .atMost(LIMIT)
-        .until(
-            () ->
-                (Boolean)
-                    browser.run(
-                        "return [...document.querySelectorAll(arguments[0])].some(it =>"
-                            + " it.textContent.includes(arguments[1]))",
-                        selector,
-                        text));
+        .until(() ->
+            (Boolean)
+                browser.run(
+                    "return [...document.querySelectorAll(arguments[0])].some(it =>"
+                        + " it.textContent.includes(arguments[1]))",
+                    selector,
+                    text));
   }
 }

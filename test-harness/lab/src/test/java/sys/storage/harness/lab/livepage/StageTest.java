@@ -161,10 +161,9 @@ class StageTest {
 
   @Test
   void unplayableInputIsRefusedWithTheReason() {
-    assertThatThrownBy(
-            () ->
-                stage.play(
-                    List.of(new Click(2, new Button.Write()), new Click(1, new Button.Write())), 0))
+    assertThatThrownBy(() ->
+            stage.play(
+                List.of(new Click(2, new Button.Write()), new Click(1, new Button.Write())), 0))
         .hasMessageContaining("order of their times");
     assertThatThrownBy(() -> stage.play(List.of(), Long.MAX_VALUE)).hasMessageContaining("longer");
     assertThatThrownBy(() -> Button.parse("scale 9"))

@@ -144,12 +144,11 @@ class RecordedClientTest {
 
   private void assertRecorded(Input input, Output output, OptionalLong revision) {
     assertThat(last().recorded())
-        .satisfies(
-            operation -> {
-              assertThat(operation.input()).isEqualTo(input);
-              assertThat(operation.output()).contains(output);
-              assertThat(operation.revision()).isEqualTo(revision);
-            });
+        .satisfies(operation -> {
+          assertThat(operation.input()).isEqualTo(input);
+          assertThat(operation.output()).contains(output);
+          assertThat(operation.revision()).isEqualTo(revision);
+        });
   }
 
   private Operation last() {

@@ -97,9 +97,8 @@ class ClosedNetworkTest {
     return ports.stream().anyMatch(it -> it.getPort().getIntVal() == port)
         && (peers.isEmpty()
             || peers.stream()
-                .filter(
-                    it ->
-                        it.getNamespaceSelector() != null || self.namespace.equals(other.namespace))
+                .filter(it ->
+                    it.getNamespaceSelector() != null || self.namespace.equals(other.namespace))
                 .anyMatch(it -> selects(it.getPodSelector(), other)));
   }
 

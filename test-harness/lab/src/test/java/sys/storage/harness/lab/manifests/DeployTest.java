@@ -26,7 +26,8 @@ class DeployTest {
       case "$*" in
         kustomize*) echo 'image: docker.io/local/raft-operator:latest' ;;
         apply*"-f -"*) cat >&2 ;;
-      esac""";
+      esac\
+      """;
 
   @TempDir private Path folder = Path.of("");
   private String tag = "";
@@ -129,7 +130,8 @@ class DeployTest {
           config*) echo %s ;;
           *"get deployment"*) echo %s ;;
           *) echo "kubectl $*" ;;
-        esac""";
+        esac\
+        """;
     tool("kubectl", kubectl.formatted("kind-lab", "deployment.apps/raftcluster-operator"));
     assertThat(deploy("operator"))
         .startsWith("0 ")
@@ -151,7 +153,8 @@ class DeployTest {
           config*) echo elsewhere ;;
           *rollout*) exit 1 ;;
           "get pods"*) echo 'ImagePullBackOff local/raft-operator:latest' ;;
-        esac""");
+        esac\
+        """);
     assertThat(deploy("operator"))
         .startsWith("2 ")
         .contains(
@@ -204,7 +207,8 @@ class DeployTest {
         case "$*" in
           "get crd raftclusters.storage.sys") echo 'Error from server (%s)' >&2; exit 1 ;;
           apply*) echo "kubectl $*" >&2 ;;
-        esac""";
+        esac\
+        """;
     tool("kubectl", kubectl.formatted("NotFound"));
     assertThat(deploy("cluster.yaml"))
         .startsWith("0 ")

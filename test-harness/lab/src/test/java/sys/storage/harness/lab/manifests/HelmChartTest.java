@@ -175,14 +175,13 @@ class HelmChartTest {
 
     assertThat(alerts)
         .isNotEmpty()
-        .allSatisfy(
-            alert -> {
-              assertThat(yaml)
-                  .contains(
-                      "runbook_url: https://example.com/docs/repair/alerts.md#"
-                          + alert.toLowerCase(Locale.ROOT));
-              assertThat(read(ROOT.resolve("docs/repair/alerts.md"))).contains("# " + alert);
-            });
+        .allSatisfy(alert -> {
+          assertThat(yaml)
+              .contains(
+                  "runbook_url: https://example.com/docs/repair/alerts.md#"
+                      + alert.toLowerCase(Locale.ROOT));
+          assertThat(read(ROOT.resolve("docs/repair/alerts.md"))).contains("# " + alert);
+        });
   }
 
   /** kube-prometheus-stack takes only what has the name of its own release. */
@@ -196,11 +195,10 @@ class HelmChartTest {
     assertThat(rendered(command))
         .filteredOn(object -> object.getApiVersion().startsWith("monitoring.coreos.com/"))
         .hasSize(3)
-        .allSatisfy(
-            object ->
-                assertThat(object.getMetadata().getLabels())
-                    .containsEntry("release", release)
-                    .containsEntry("app.kubernetes.io/name", "raftcluster-operator"));
+        .allSatisfy(object ->
+            assertThat(object.getMetadata().getLabels())
+                .containsEntry("release", release)
+                .containsEntry("app.kubernetes.io/name", "raftcluster-operator"));
   }
 
   @ParameterizedTest

@@ -33,7 +33,8 @@ class InstallCommandsTest {
       for pair in raft-node=raft-node/server raft-operator=operator; do
         printf '[{"RepoTags":["local/%s:%s"]}]' "${pair%=*}" "$tag" >manifest.json
         tar -cf "${pair#*=}/target/image.tar" manifest.json
-      done""";
+      done\
+      """;
 
   private static final String KUBECTL =
       """
@@ -43,7 +44,8 @@ class InstallCommandsTest {
           name=$(sed -n 's/^ *newName: //p' manifests/operator/kustomization.yaml)
           printf 'image: %s:latest\\nimagePullPolicy: IfNotPresent\\n' "$name" ;;
         apply*"-f -"*) cat >&2 ;;
-      esac""";
+      esac\
+      """;
 
   private static final String RELEASE =
       """
@@ -74,7 +76,8 @@ class InstallCommandsTest {
         """
         echo '[{"Config":"config.json"}]' >manifest.json
         echo '{"config":{}}' >config.json
-        tar -cf "$1" manifest.json config.json""");
+        tar -cf "$1" manifest.json config.json\
+        """);
     script("scripts/link-runtime", "mkdir -p \"$1\"; touch \"$1/release\"");
     script(
         "scripts/unpack-image",

@@ -62,19 +62,18 @@ final class NodeFailureApiTest {
 
   private static void awaitTold(OperatedCluster cluster, String... words) {
     await("the failing node is told")
-        .untilAsserted(
-            () -> {
-              Condition degraded = cluster.condition("Degraded");
-              assertThat(degraded.getStatus()).isEqualTo("True");
-              assertThat(degraded.getReason()).isEqualTo("NodeFails");
-              assertThat(degraded.getMessage())
-                  .contains("pod demo-0", "CrashLoopBackOff")
-                  .contains(words)
-                  .contains(
-                      "kubectl logs -n " + cluster.namespace() + " demo-0 -c raft-node --previous");
-              assertThat(cluster.eventReasons()).contains("NodeFails");
-              assertThat(cluster.condition("Ready").getStatus()).isEqualTo("False");
-            });
+        .untilAsserted(() -> {
+          Condition degraded = cluster.condition("Degraded");
+          assertThat(degraded.getStatus()).isEqualTo("True");
+          assertThat(degraded.getReason()).isEqualTo("NodeFails");
+          assertThat(degraded.getMessage())
+              .contains("pod demo-0", "CrashLoopBackOff")
+              .contains(words)
+              .contains(
+                  "kubectl logs -n " + cluster.namespace() + " demo-0 -c raft-node --previous");
+          assertThat(cluster.eventReasons()).contains("NodeFails");
+          assertThat(cluster.condition("Ready").getStatus()).isEqualTo("False");
+        });
   }
 
   /** The directory behind the claim of demo-0, which the embedded server makes. */

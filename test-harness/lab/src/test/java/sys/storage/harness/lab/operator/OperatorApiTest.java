@@ -36,27 +36,25 @@ final class OperatorApiTest {
       cluster.create(SPEC);
 
       await("the workload is applied")
-          .until(
-              () ->
-                  Stream.of(
-                          cluster.statefulSet(),
-                          cluster.service("peers"),
-                          cluster.service("client"),
-                          cluster.budget())
-                      .allMatch(object -> object.get() != null));
+          .until(() ->
+              Stream.of(
+                      cluster.statefulSet(),
+                      cluster.service("peers"),
+                      cluster.service("client"),
+                      cluster.budget())
+                  .allMatch(object -> object.get() != null));
       await("the missing image is reported")
-          .untilAsserted(
-              () -> {
-                Condition degraded = cluster.condition("Degraded");
-                assertThat(degraded.getStatus()).isEqualTo("True");
-                assertThat(degraded.getMessage())
-                    .contains(MISSING_IMAGE)
-                    .contains("pod demo-0")
-                    .contains("ImagePullBackOff")
-                    .contains("spec.image")
-                    .contains("kubectl describe pod -n " + cluster.namespace() + " demo-0");
-                assertThat(cluster.eventReasons()).contains(degraded.getReason());
-              });
+          .untilAsserted(() -> {
+            Condition degraded = cluster.condition("Degraded");
+            assertThat(degraded.getStatus()).isEqualTo("True");
+            assertThat(degraded.getMessage())
+                .contains(MISSING_IMAGE)
+                .contains("pod demo-0")
+                .contains("ImagePullBackOff")
+                .contains("spec.image")
+                .contains("kubectl describe pod -n " + cluster.namespace() + " demo-0");
+            assertThat(cluster.eventReasons()).contains(degraded.getReason());
+          });
       assertThat(cluster.get().getStatus().observedGeneration()).isEqualTo(1L);
 
       // Pods pull in vain again and again: their status changes, what the operator says does not.
@@ -71,11 +69,10 @@ final class OperatorApiTest {
         .atMost(LONG)
         .pollInterval(Duration.ofMillis(500))
         .during(QUIET)
-        .until(
-            () -> {
-              String now = versions(cluster);
-              return now.equals(before.getAndSet(now));
-            });
+        .until(() -> {
+          String now = versions(cluster);
+          return now.equals(before.getAndSet(now));
+        });
   }
 
   @ParameterizedTest(name = "{0}")
@@ -86,11 +83,10 @@ final class OperatorApiTest {
       var peers = cluster.service("peers");
       await("the workload is applied").until(() -> peers.get() != null);
       await("the budget is applied").until(() -> cluster.budget().get() != null);
-      peers.edit(
-          service -> {
-            service.getSpec().setPublishNotReadyAddresses(false);
-            return service;
-          });
+      peers.edit(service -> {
+        service.getSpec().setPublishNotReadyAddresses(false);
+        return service;
+      });
       await("the service is as it was")
           .until(() -> Boolean.TRUE.equals(peers.get().getSpec().getPublishNotReadyAddresses()));
       peers.delete();

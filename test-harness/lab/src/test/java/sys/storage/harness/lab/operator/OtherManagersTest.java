@@ -36,24 +36,22 @@ final class OtherManagersTest {
       OperatorApiTest.awaitSilence(cluster);
       cluster.patch("{\"spec\":{\"podAnnotations\":{\"tier\":\"storage\"}}}");
       await("the operator's own change is made")
-          .until(
-              () ->
-                  "storage"
-                      .equals(
-                          cluster
-                              .statefulSet()
-                              .get()
-                              .getSpec()
-                              .getTemplate()
-                              .getMetadata()
-                              .getAnnotations()
-                              .get("tier")));
+          .until(() ->
+              "storage"
+                  .equals(
+                      cluster
+                          .statefulSet()
+                          .get()
+                          .getSpec()
+                          .getTemplate()
+                          .getMetadata()
+                          .getAnnotations()
+                          .get("tier")));
       OperatorApiTest.awaitSilence(cluster);
       assertThat(labelled)
-          .allSatisfy(
-              object ->
-                  assertThat(server.client().resource(object).get().getMetadata().getLabels())
-                      .containsEntry("team", "shop"));
+          .allSatisfy(object ->
+              assertThat(server.client().resource(object).get().getMetadata().getLabels())
+                  .containsEntry("team", "shop"));
     }
   }
 

@@ -198,14 +198,13 @@ final class ResourceApiTest {
     GenericKubernetesResource created = create(server, namespace, before);
     GenericKubernetesResource changed = resource(namespace, after);
     changed.getMetadata().setResourceVersion(created.getMetadata().getResourceVersion());
-    assertThatThrownBy(
-            () ->
-                server
-                    .client()
-                    .genericKubernetesResources(RAFT_CLUSTERS)
-                    .inNamespace(namespace)
-                    .resource(changed)
-                    .update())
+    assertThatThrownBy(() ->
+            server
+                .client()
+                .genericKubernetesResources(RAFT_CLUSTERS)
+                .inNamespace(namespace)
+                .resource(changed)
+                .update())
         .isInstanceOfSatisfying(
             KubernetesClientException.class, e -> assertThat(e.getCode()).isEqualTo(422))
         .hasMessageContaining(sentence);
@@ -327,13 +326,11 @@ final class ResourceApiTest {
 
   private static Stream<Arguments> onEach(Arguments... cases) {
     return ApiServer.all()
-        .flatMap(
-            server ->
-                Stream.of(cases)
-                    .map(
-                        one ->
-                            Arguments.of(
-                                Stream.concat(Stream.of(server), Stream.of(one.get())).toArray())));
+        .flatMap(server ->
+            Stream.of(cases)
+                .map(one ->
+                    Arguments.of(
+                        Stream.concat(Stream.of(server), Stream.of(one.get())).toArray())));
   }
 
   private static GenericKubernetesResource create(

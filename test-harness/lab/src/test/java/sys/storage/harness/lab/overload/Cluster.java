@@ -84,15 +84,11 @@ final class Cluster implements AutoCloseable {
         await("the etcd API of the " + role)
             .atMost(LIMIT)
             .ignoreExceptions()
-            .until(
-                () ->
-                    cluster
-                        .kv(role)
-                        .range(
-                            RangeRequest.newBuilder()
-                                .setKey(ByteString.copyFromUtf8("any"))
-                                .build())
-                        .hasHeader());
+            .until(() ->
+                cluster
+                    .kv(role)
+                    .range(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("any")).build())
+                    .hasHeader());
       }
       return cluster;
     } catch (AssertionError failure) {
@@ -183,13 +179,12 @@ final class Cluster implements AutoCloseable {
             .orElse(0L);
     await("the %s to catch up".formatted(role))
         .atMost(LIMIT)
-        .until(
-            () ->
-                anyEndsWithin(Duration.ZERO)
-                    || nodes
-                        .status(node(role))
-                        .filter(now -> now.appliedIndex() >= committed)
-                        .isPresent());
+        .until(() ->
+            anyEndsWithin(Duration.ZERO)
+                || nodes
+                    .status(node(role))
+                    .filter(now -> now.appliedIndex() >= committed)
+                    .isPresent());
   }
 
   boolean anyEndsWithin(Duration time) {

@@ -262,10 +262,9 @@ final class LargeRequestsTest {
 
     results(
         IntStream.range(0, data.keys())
-            .mapToObj(
-                number ->
-                    threads.submit(
-                        () -> put(ByteString.copyFromUtf8(data.key(number)), data.valueBytes())))
+            .mapToObj(number ->
+                threads.submit(
+                    () -> put(ByteString.copyFromUtf8(data.key(number)), data.valueBytes())))
             .toList());
 
     assertThat(

@@ -45,9 +45,8 @@ final class Leftovers {
     return GAUGE
         .matcher(metrics)
         .results()
-        .filter(
-            gauge ->
-                Double.parseDouble(gauge.group(2)) > allowance(gauge.group(1), connectionBytes))
+        .filter(gauge ->
+            Double.parseDouble(gauge.group(2)) > allowance(gauge.group(1), connectionBytes))
         .map(gauge -> gauge.group())
         .toList();
   }

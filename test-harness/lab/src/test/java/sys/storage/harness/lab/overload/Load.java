@@ -58,30 +58,28 @@ final class Load implements AutoCloseable {
   private void start(Mix.Crowd crowd) {
     for (int i = 0; i < crowd.clients(); i++) {
       running.add(
-          clients.submit(
-              () -> {
-                var random = new Random(crowd.seed());
-                try (Client client = cluster.client(crowd.target(), crowd.manner())) {
-                  while (!over) {
-                    if (!send(crowd.type(), client, random)) {
-                      Thread.sleep(BACKOFF);
-                    }
-                  }
+          clients.submit(() -> {
+            var random = new Random(crowd.seed());
+            try (Client client = cluster.client(crowd.target(), crowd.manner())) {
+              while (!over) {
+                if (!send(crowd.type(), client, random)) {
+                  Thread.sleep(BACKOFF);
                 }
-                return crowd;
-              }));
+              }
+            }
+            return crowd;
+          }));
     }
   }
 
   private void start(Mix.Single single) {
     running.add(
-        clients.submit(
-            () -> {
-              Thread.sleep(single.at()); // The moment is drawn: nothing is waited for.
-              try (Client client = cluster.client(single.target(), Client.Manner.PLAIN)) {
-                return send(single.type(), client, new Random(single.seed()));
-              }
-            }));
+        clients.submit(() -> {
+          Thread.sleep(single.at()); // The moment is drawn: nothing is waited for.
+          try (Client client = cluster.client(single.target(), Client.Manner.PLAIN)) {
+            return send(single.type(), client, new Random(single.seed()));
+          }
+        }));
   }
 
   /** Returns whether the request succeeded. A member may refuse any of them. */

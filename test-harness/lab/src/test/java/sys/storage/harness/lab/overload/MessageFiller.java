@@ -66,9 +66,8 @@ final class MessageFiller {
     fields.removeIf(field -> field.getRealContainingOneof() != null);
     // The first alternative is the range of a transaction, and the creation of a watch.
     type.getRealOneofs()
-        .forEach(
-            choice ->
-                fields.add(choice.getField(plain ? 0 : random.nextInt(choice.getFieldCount()))));
+        .forEach(choice ->
+            fields.add(choice.getField(plain ? 0 : random.nextInt(choice.getFieldCount()))));
     Map<String, ByteString> related = keyAndValue(type, depth);
     for (FieldDescriptor field : fields) {
       if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE && depth == MAX_DEPTH) {

@@ -82,13 +82,12 @@ record Mix(
             Stream.generate(() -> crowd(types, random)).limit(random.nextInt(2, 5)).toList());
     List<Single> singles =
         types.stream()
-            .map(
-                type ->
-                    new Single(
-                        type,
-                        any(List.of(Role.values()), random),
-                        Duration.ofMillis(random.nextLong(length.toMillis() / 2)),
-                        random.nextLong()))
+            .map(type ->
+                new Single(
+                    type,
+                    any(List.of(Role.values()), random),
+                    Duration.ofMillis(random.nextLong(length.toMillis() / 2)),
+                    random.nextLong()))
             .toList();
     List<RequestType> heavyCalls =
         types.stream()

@@ -71,14 +71,11 @@ final class NeighboursTest {
     LocalMembers.Node member = members.start(_ -> environment, 1).getFirst();
     addUsers(member);
     return Stream.concat(Stream.of(Limit.values()), Stream.of(Limit.CONNECTION_MEMORY))
-        .flatMap(
-            limit ->
-                Leak.of(limit, metricsPort).stream()
-                    .map(
-                        leak ->
-                            DynamicTest.dynamicTest(
-                                limit.label() + ": " + leak.name(),
-                                () -> judge(member, limit, leak))))
+        .flatMap(limit ->
+            Leak.of(limit, metricsPort).stream()
+                .map(leak ->
+                    DynamicTest.dynamicTest(
+                        limit.label() + ": " + leak.name(), () -> judge(member, limit, leak))))
         .onClose(members::close);
   }
 

@@ -68,10 +68,9 @@ final class OverloadTest {
   Stream<DynamicTest> noMixOfRequestsEndsAMemberOrStarvesASmallPut(@TempDir Path root) {
     List<RequestType> types = RequestType.all();
     return seeds()
-        .map(
-            seed ->
-                DynamicTest.dynamicTest(
-                    "seed " + seed, () -> run(mix(seed, types), root.resolve("seed-" + seed))));
+        .map(seed ->
+            DynamicTest.dynamicTest(
+                "seed " + seed, () -> run(mix(seed, types), root.resolve("seed-" + seed))));
   }
 
   private static Mix mix(long seed, List<RequestType> types) {

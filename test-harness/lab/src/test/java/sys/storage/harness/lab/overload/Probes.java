@@ -101,11 +101,10 @@ final class Probes implements AutoCloseable {
     String key = KEYS.key(numbers.incrementAndGet());
     long begun = System.nanoTime();
     Future<Boolean> answer =
-        requests.submit(
-            () -> {
-              request.send(role, key);
-              return true;
-            });
+        requests.submit(() -> {
+          request.send(role, key);
+          return true;
+        });
     Optional<Throwable> failure = Optional.empty();
     try {
       answer.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
@@ -118,11 +117,9 @@ final class Probes implements AutoCloseable {
       if (slowestNanos.accumulateAndGet(nanos, Math::max) == nanos) {
         slowest = protocol + " at the " + role;
       }
-      failure.ifPresent(
-          cause ->
-              failures.add(
-                  "%s at the %s, after %d ms: %s"
-                      .formatted(protocol, role, nanos / 1_000_000, cause)));
+      failure.ifPresent(cause ->
+          failures.add(
+              "%s at the %s, after %d ms: %s".formatted(protocol, role, nanos / 1_000_000, cause)));
     }
   }
 

@@ -32,10 +32,8 @@ final class RpcTypes {
     Stream<ServiceDescriptor> standard =
         Stream.of(HealthGrpc.getServiceDescriptor(), ServerReflectionGrpc.getServiceDescriptor());
     return Stream.concat(etcdServices(), standard)
-        .map(
-            service ->
-                (ProtoServiceDescriptorSupplier)
-                    Objects.requireNonNull(service.getSchemaDescriptor()))
+        .map(service ->
+            (ProtoServiceDescriptorSupplier) Objects.requireNonNull(service.getSchemaDescriptor()))
         .flatMap(schema -> schema.getServiceDescriptor().getMethods().stream())
         .sorted(Comparator.comparing(MethodDescriptor::getFullName))
         .flatMap(RpcTypes::of);
@@ -99,10 +97,9 @@ final class RpcTypes {
   private static boolean hasField(Descriptor type, String name, Set<Descriptor> seen) {
     return seen.add(type)
         && type.getFields().stream()
-            .anyMatch(
-                field ->
-                    field.getName().equals(name)
-                        || (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
-                            && hasField(field.getMessageType(), name, seen)));
+            .anyMatch(field ->
+                field.getName().equals(name)
+                    || (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                        && hasField(field.getMessageType(), name, seen)));
   }
 }

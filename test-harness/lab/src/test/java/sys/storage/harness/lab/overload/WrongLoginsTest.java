@@ -101,12 +101,11 @@ final class WrongLoginsTest {
     var _ = auth.authenticate(Users.login(Users.APPLICATION, "old"));
     var _ = auth.authenticate(Users.login(Users.APPLICATION, "guess-" + number));
     var _ =
-        requests.submit(
-            () -> {
-              try (Client client = cluster.client(Role.LEADER, Client.Manner.PLAIN)) {
-                return client.httpAs(new Login("user-" + number, "guess"));
-              }
-            });
+        requests.submit(() -> {
+          try (Client client = cluster.client(Role.LEADER, Client.Manner.PLAIN)) {
+            return client.httpAs(new Login("user-" + number, "guess"));
+          }
+        });
   }
 
   private void logInRepeatedly(Cluster cluster, Duration length, Duration limit)

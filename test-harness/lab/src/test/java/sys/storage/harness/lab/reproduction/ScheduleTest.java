@@ -67,11 +67,10 @@ class ScheduleTest {
 
     assertThat(run.kind()).isEqualTo(RunResult.Kind.VIOLATED);
     assertThat(run.evidence())
-        .hasValueSatisfying(
-            evidence -> {
-              assertThat(evidence.first().index()).isEqualTo(evidence.second().index());
-              assertThat(evidence.first().value()).isNotEqualTo(evidence.second().value());
-            });
+        .hasValueSatisfying(evidence -> {
+          assertThat(evidence.first().index()).isEqualTo(evidence.second().index());
+          assertThat(evidence.first().value()).isNotEqualTo(evidence.second().value());
+        });
     assertThat(operationsOfTheCounterexample(run)).isBetween(2, 6);
   }
 
@@ -92,15 +91,15 @@ class ScheduleTest {
       delimiter = '|',
       textBlock =
           """
-      BUG1 | true  | ✓ 2 reaches 3 of 5 voters, needs 3
-      BUG1 | false | ✕ 2 reaches 1 of 3 voters, needs 2
-      BUG2 | true  | ✓ 2 reaches 3 of 5 voters, needs 3
-      BUG2 | true  | reaches 2 of 3 voters, needs 2
-      BUG2 | false | ✓ 2 reaches 3 of 5 new voters, needs 3
-      BUG2 | false | ✕ 2 reaches 1 of 3 old voters, needs 2
-      BUG3 | true  | ✓ 2 reaches 2 of 3 voters, needs 2
-      BUG3 | false | ✕ 2 reaches 1 of 3 voters, needs 2
-      """)
+          BUG1 | true  | ✓ 2 reaches 3 of 5 voters, needs 3
+          BUG1 | false | ✕ 2 reaches 1 of 3 voters, needs 2
+          BUG2 | true  | ✓ 2 reaches 3 of 5 voters, needs 3
+          BUG2 | true  | reaches 2 of 3 voters, needs 2
+          BUG2 | false | ✓ 2 reaches 3 of 5 new voters, needs 3
+          BUG2 | false | ✕ 2 reaches 1 of 3 old voters, needs 2
+          BUG3 | true  | ✓ 2 reaches 2 of 3 voters, needs 2
+          BUG3 | false | ✕ 2 reaches 1 of 3 voters, needs 2
+          """)
   void theDiagramCountsTheMajoritiesThatDecide(Bug bug, boolean unsafe, String count)
       throws IOException {
     assertThat(SpaceTime.of(play(bug, unsafe, Optional.empty()))).contains(count);
@@ -108,14 +107,12 @@ class ScheduleTest {
 
   static Stream<Arguments> preconditions() {
     return Arrays.stream(Bug.values())
-        .flatMap(
-            bug ->
-                bug.steps().stream()
-                    // The leader may stand where it should without being moved there.
-                    .filter(step -> !step.equals("leader") || bug.name().startsWith("BUG2"))
-                    .flatMap(
-                        step ->
-                            Stream.of(true, false).map(unsafe -> Arguments.of(bug, step, unsafe))));
+        .flatMap(bug ->
+            bug.steps().stream()
+                // The leader may stand where it should without being moved there.
+                .filter(step -> !step.equals("leader") || bug.name().startsWith("BUG2"))
+                .flatMap(
+                    step -> Stream.of(true, false).map(unsafe -> Arguments.of(bug, step, unsafe))));
   }
 
   @ParameterizedTest

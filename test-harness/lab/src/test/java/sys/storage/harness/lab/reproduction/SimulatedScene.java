@@ -100,11 +100,10 @@ final class SimulatedScene implements Scene, AutoCloseable {
     return machine(member)
         .process()
         .map(process -> await(process.administration().maintenance().status(false)).orElseThrow())
-        .map(
-            status ->
-                Seen.of(
-                    status,
-                    Stream.concat(status.violations().stream(), differences.stream()).toList()));
+        .map(status ->
+            Seen.of(
+                status,
+                Stream.concat(status.violations().stream(), differences.stream()).toList()));
   }
 
   @Override
@@ -161,15 +160,14 @@ final class SimulatedScene implements Scene, AutoCloseable {
     byte[] write = new Write(new UUID(0, at), number, register(key), number, 0).encode();
     var reply = new CompletableFuture<Reply>();
     machine(at)
-        .serve(
-            member ->
-                member.propose(
-                    write,
-                    result ->
-                        reply.complete(
-                            result instanceof ProposalResult.Applied(long index, byte[] _)
-                                ? new Reply.Written(index, number)
-                                : new Reply.Unknown(result.toString()))));
+        .serve(member ->
+            member.propose(
+                write,
+                result ->
+                    reply.complete(
+                        result instanceof ProposalResult.Applied(long index, byte[] _)
+                            ? new Reply.Written(index, number)
+                            : new Reply.Unknown(result.toString()))));
     return await(reply).orElse(new Reply.Unknown("no response"));
   }
 
@@ -184,17 +182,16 @@ final class SimulatedScene implements Scene, AutoCloseable {
   public Reply get(int at, String key) {
     var reply = new CompletableFuture<Reply>();
     machine(at)
-        .serve(
-            member ->
-                member.read(
-                    false,
-                    result -> {
-                      int number = (int) member.state().read(register(key));
-                      reply.complete(
-                          result instanceof ReadReady
-                              ? new Reply.Read(values.get(number), number)
-                              : new Reply.Refused(result.toString()));
-                    }));
+        .serve(member ->
+            member.read(
+                false,
+                result -> {
+                  int number = (int) member.state().read(register(key));
+                  reply.complete(
+                      result instanceof ReadReady
+                          ? new Reply.Read(values.get(number), number)
+                          : new Reply.Refused(result.toString()));
+                }));
     return await(reply).orElse(new Reply.Unknown("no response"));
   }
 

@@ -146,11 +146,8 @@ class VotersCommandTest {
     wipe(3);
     assertThat(voters(0, "1 2 3")).contains("AddLearner: 3");
     await()
-        .untilAsserted(
-            () ->
-                assertThat(status(1).configuration().voters())
-                    .hasSize(3)
-                    .contains(status(3).member()));
+        .untilAsserted(() ->
+            assertThat(status(1).configuration().voters()).hasSize(3).contains(status(3).member()));
   }
 
   @Test
@@ -284,11 +281,10 @@ class VotersCommandTest {
     await()
         .atMost(LIMIT)
         .ignoreExceptionsInstanceOf(Steps.Failure.class)
-        .untilAsserted(
-            () ->
-                new VoterChange(
-                        goal, name -> nodes.get(Integer.parseInt(name) - 1).admin(), output::append)
-                    .run(Duration.ZERO));
+        .untilAsserted(() ->
+            new VoterChange(
+                    goal, name -> nodes.get(Integer.parseInt(name) - 1).admin(), output::append)
+                .run(Duration.ZERO));
     return output.toString();
   }
 
@@ -300,10 +296,9 @@ class VotersCommandTest {
   private void awaitAll() {
     await()
         .atMost(LIMIT)
-        .until(
-            () ->
-                nodes.stream()
-                    .allMatch(it -> it.admin().status(false) instanceof Answer.Ok<NodeStatus>));
+        .until(() ->
+            nodes.stream()
+                .allMatch(it -> it.admin().status(false) instanceof Answer.Ok<NodeStatus>));
   }
 
   private LocalMembers.Node launch(int number) {
@@ -337,11 +332,10 @@ class VotersCommandTest {
 
   private void awaitVoters(int asked, String... names) {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(status(asked).configuration().voters())
-                    .map(Member::name)
-                    .containsExactly(names));
+        .untilAsserted(() ->
+            assertThat(status(asked).configuration().voters())
+                .map(Member::name)
+                .containsExactly(names));
   }
 
   private void write(KvClient client) {

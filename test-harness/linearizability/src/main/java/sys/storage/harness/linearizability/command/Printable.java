@@ -14,18 +14,17 @@ final class Printable {
     value
         .toString()
         .codePoints()
-        .forEach(
-            point -> {
-              switch (Character.getType(point)) {
-                case Character.CONTROL,
-                    Character.FORMAT,
-                    Character.LINE_SEPARATOR,
-                    Character.PARAGRAPH_SEPARATOR,
-                    Character.SURROGATE ->
-                    text.append("\\u%04x".formatted(point));
-                default -> text.appendCodePoint(point);
-              }
-            });
+        .forEach(point -> {
+          switch (Character.getType(point)) {
+            case Character.CONTROL,
+                Character.FORMAT,
+                Character.LINE_SEPARATOR,
+                Character.PARAGRAPH_SEPARATOR,
+                Character.SURROGATE ->
+                text.append("\\u%04x".formatted(point));
+            default -> text.appendCodePoint(point);
+          }
+        });
     return text.toString();
   }
 }

@@ -71,9 +71,8 @@ public final class JepsenEdn {
 
   private static String text(Map<?, ?> event, String name) {
     return given(event, name)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "no %s in %s".formatted(name, Excerpt.of(event.toString()))));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "no %s in %s".formatted(name, Excerpt.of(event.toString()))));
   }
 }

@@ -195,10 +195,9 @@ final class JepsenEvents {
 
   private static Edn.Tuple keyed(Event event) {
     return pair(event.value())
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "expected [KEY VALUE], as other calls have it, found " + event.value()));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "expected [KEY VALUE], as other calls have it, found " + event.value()));
   }
 
   private static Optional<Edn.Tuple> pair(Object value) {

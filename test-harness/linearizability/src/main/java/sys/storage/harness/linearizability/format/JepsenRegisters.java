@@ -27,17 +27,16 @@ public record JepsenRegisters(History<KeyValue.Input, KeyValue.Output> byKey, bo
     return !independent
         && byKey.operations().stream()
             .map(Operation::input)
-            .allMatch(
-                input ->
-                    switch (input) {
-                      case KeyValue.Input.Get unused -> true;
-                      case KeyValue.Input.Put unused -> true;
-                      case KeyValue.Input.PutIf(var unusedKey, var expected, var unusedValue) ->
-                          expected.isPresent();
-                      case KeyValue.Input.Append unused -> false;
-                      case KeyValue.Input.Delete unused -> false;
-                      case KeyValue.Input.DeleteIf unused -> false;
-                    });
+            .allMatch(input ->
+                switch (input) {
+                  case KeyValue.Input.Get unused -> true;
+                  case KeyValue.Input.Put unused -> true;
+                  case KeyValue.Input.PutIf(var unusedKey, var expected, var unusedValue) ->
+                      expected.isPresent();
+                  case KeyValue.Input.Append unused -> false;
+                  case KeyValue.Input.Delete unused -> false;
+                  case KeyValue.Input.DeleteIf unused -> false;
+                });
   }
 
   /** Returns a copy without the reads of {@code nil}, which Jepsen accepts in every state. */
@@ -45,12 +44,11 @@ public record JepsenRegisters(History<KeyValue.Input, KeyValue.Output> byKey, bo
     return new JepsenRegisters(
         History.of(
             byKey.operations().stream()
-                .filter(
-                    operation ->
-                        !(operation.outcome()
-                                instanceof
-                                Outcome.Ok<KeyValue.Output>(KeyValue.Output.Value(var value)))
-                            || value.isPresent())
+                .filter(operation ->
+                    !(operation.outcome()
+                            instanceof
+                            Outcome.Ok<KeyValue.Output>(KeyValue.Output.Value(var value)))
+                        || value.isPresent())
                 .toList()),
         independent);
   }

@@ -108,10 +108,9 @@ final class Vocabularies {
 
   private static boolean applied(Fields line) {
     return line.flag(APPLIED)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "the answer to %s needs applied: true or false".formatted(line.text("f"))));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "the answer to %s needs applied: true or false".formatted(line.text("f"))));
   }
 
   private static IllegalArgumentException unknown(String f, String... known) {

@@ -102,9 +102,8 @@ public record KeyValue(Optional<String> unwritten, Map<String, Set<String>> rest
       case Input.PutIf(var unused, Optional<String> expected, String value) -> {
         boolean holds = expected.equals(now);
         if (contradicts(output, holds)) {
-          yield Step.refused(
-              () ->
-                  "%s holds %s, expected is %s".formatted(input.key(), text(now), text(expected)));
+          yield Step.refused(() ->
+              "%s holds %s, expected is %s".formatted(input.key(), text(now), text(expected)));
         }
         yield holds ? with(state, input.key(), Optional.of(value)) : Step.next(state);
       }

@@ -47,10 +47,9 @@ public record Register(Optional<String> initial)
         boolean equal = state.isPresent() && state.get().equals(expected);
         if (output.isPresent()
             && !(output.get() instanceof Output.Compared(boolean claimed) && claimed == equal)) {
-          yield Step.refused(
-              () ->
-                  "the register holds %s, which %s %s"
-                      .formatted(text(state), equal ? "equals" : "is not", expected));
+          yield Step.refused(() ->
+              "the register holds %s, which %s %s"
+                  .formatted(text(state), equal ? "equals" : "is not", expected));
         }
         yield Step.next(equal ? Optional.of(value) : state);
       }

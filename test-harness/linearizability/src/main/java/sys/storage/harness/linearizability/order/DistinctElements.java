@@ -190,13 +190,12 @@ public final class DistinctElements<S, I, O> {
     }
     findNothing.keySet().forEach(moment -> passages.putIfAbsent(moment, List.of()));
     List<Operation<I, O>> order = new ArrayList<>(operations.size());
-    passages.forEach(
-        (moment, passing) -> {
-          if (QueueOrder.of(passing) instanceof QueueOrder.Result.Order<I, O>(var part)) {
-            order.addAll(part);
-          }
-          order.addAll(findNothing.getOrDefault(moment, List.of()));
-        });
+    passages.forEach((moment, passing) -> {
+      if (QueueOrder.of(passing) instanceof QueueOrder.Result.Order<I, O>(var part)) {
+        order.addAll(part);
+      }
+      order.addAll(findNothing.getOrDefault(moment, List.of()));
+    });
     // This check should never fail. If it does, the search decides the partition.
     return OrderCheck.fault(model, operations, order)
         .<Proposal<I, O>>map(Proposal.Refuted::new)

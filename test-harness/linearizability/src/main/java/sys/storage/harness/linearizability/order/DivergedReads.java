@@ -116,11 +116,10 @@ final class DivergedReads<S, I, O> {
       Operation<I, O> other) {
     return new Proposal.Conflict<>(
         operations.stream()
-            .filter(
-                operation ->
-                    operation.equals(one)
-                        || operation.equals(other)
-                        || !model.footprint(operation.input(), operation.output()).readOnly())
+            .filter(operation ->
+                operation.equals(one)
+                    || operation.equals(other)
+                    || !model.footprint(operation.input(), operation.output()).readOnly())
             .toList());
   }
 }

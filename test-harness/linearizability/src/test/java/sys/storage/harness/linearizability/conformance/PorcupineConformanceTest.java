@@ -72,10 +72,9 @@ class PorcupineConformanceTest {
         for (Verdict.Part<I, O> part : parts) {
           List<Operation<I, O>> operations =
               history.operations().stream()
-                  .filter(
-                      operation ->
-                          !options.partitioned()
-                              || model.partition(operation.input()).equals(part.partition()))
+                  .filter(operation ->
+                      !options.partitioned()
+                          || model.partition(operation.input()).equals(part.partition()))
                   .toList();
           assertThat(OrderCheck.fault(model, operations, part.order())).isEmpty();
         }
@@ -101,20 +100,19 @@ class PorcupineConformanceTest {
     Map<String, Boolean> verdicts = verdicts(directory.resolve("verdicts.tsv"));
     try (Stream<Path> list = Files.list(files)) {
       return list.filter(Files::isRegularFile).sorted(Comparator.naturalOrder()).toList().stream()
-          .map(
-              file ->
-                  dynamicTest(
-                      file.getFileName().toString(),
-                      () -> {
-                        boolean verdict = check.of(Files.readString(file));
-                        String name = file.getFileName().toString();
-                        Optional<Boolean> expected = Optional.ofNullable(verdicts.get(name));
-                        if (expected.isPresent()) {
-                          assertThat(verdict).isEqualTo(expected.get());
-                        } else {
-                          assertThat(isOther()).as("verdicts.tsv knows %s", name).isTrue();
-                        }
-                      }));
+          .map(file ->
+              dynamicTest(
+                  file.getFileName().toString(),
+                  () -> {
+                    boolean verdict = check.of(Files.readString(file));
+                    String name = file.getFileName().toString();
+                    Optional<Boolean> expected = Optional.ofNullable(verdicts.get(name));
+                    if (expected.isPresent()) {
+                      assertThat(verdict).isEqualTo(expected.get());
+                    } else {
+                      assertThat(isOther()).as("verdicts.tsv knows %s", name).isTrue();
+                    }
+                  }));
     }
   }
 

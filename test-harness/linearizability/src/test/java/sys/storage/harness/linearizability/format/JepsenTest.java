@@ -148,11 +148,10 @@ class JepsenTest {
   void anAnswerWithoutTheKeyOfItsCallIsRefused() {
     String call = "{:process 0, :type :invoke, :f :read, :value [7 nil]}\n";
     for (String answer : List.of("[8 1]", "1", "nil")) {
-      assertThatThrownBy(
-              () ->
-                  JepsenEdn.registers(
-                      call + "{:process 0, :type :ok, :f :read, :value %s}\n".formatted(answer),
-                      FailedCas.NO_EFFECT))
+      assertThatThrownBy(() ->
+              JepsenEdn.registers(
+                  call + "{:process 0, :type :ok, :f :read, :value %s}\n".formatted(answer),
+                  FailedCas.NO_EFFECT))
           .isInstanceOf(FormatException.class)
           .hasMessageStartingWith("line 2: ");
     }

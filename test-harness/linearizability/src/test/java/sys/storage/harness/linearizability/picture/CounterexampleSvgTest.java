@@ -74,11 +74,10 @@ class CounterexampleSvgTest {
     Document picture = picture();
     String[] box = picture.getDocumentElement().getAttribute("viewBox").split(" ", -1);
     assertThat(elements(picture, "rect"))
-        .allSatisfy(
-            bar -> {
-              assertThat(end(bar, "x", "width")).isLessThanOrEqualTo(Integer.parseInt(box[2]));
-              assertThat(end(bar, "y", "height")).isLessThanOrEqualTo(Integer.parseInt(box[3]));
-            });
+        .allSatisfy(bar -> {
+          assertThat(end(bar, "x", "width")).isLessThanOrEqualTo(Integer.parseInt(box[2]));
+          assertThat(end(bar, "y", "height")).isLessThanOrEqualTo(Integer.parseInt(box[3]));
+        });
   }
 
   private static int end(Element bar, String start, String length) {

@@ -90,13 +90,12 @@ class CheckerAgainstBruteForceTest {
       if (legal) {
         List<Operation<I, O>> wider =
             operations.stream()
-                .map(
-                    o ->
-                        changed(
-                            o,
-                            o.id(),
-                            o.callTime() - random.nextInt(5),
-                            o.returnTime() + random.nextInt(5)))
+                .map(o ->
+                    changed(
+                        o,
+                        o.id(),
+                        o.callTime() - random.nextInt(5),
+                        o.returnTime() + random.nextInt(5)))
                 .toList();
         assertThat(isLegal(kind.model(), wider)).as("wider %d", seed).isTrue();
         List<Operation<I, O>> forgotten =

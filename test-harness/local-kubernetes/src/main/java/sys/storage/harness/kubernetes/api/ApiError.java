@@ -85,13 +85,12 @@ public final class ApiError extends RuntimeException {
     ArrayNode causes = details.putArray("causes");
     conflict
         .causes()
-        .forEach(
-            c ->
-                causes
-                    .addObject()
-                    .put("reason", "FieldManagerConflict")
-                    .put("message", c.message())
-                    .put("field", c.path()));
+        .forEach(c ->
+            causes
+                .addObject()
+                .put("reason", "FieldManagerConflict")
+                .put("message", c.message())
+                .put("field", c.path()));
     return new ApiError(409, "Conflict", conflict.text(), details);
   }
 
@@ -99,13 +98,12 @@ public final class ApiError extends RuntimeException {
     ObjectNode details =
         Json.object().put("name", name).put("group", type.group()).put("kind", type.kind());
     ArrayNode causes = details.putArray("causes");
-    errors.forEach(
-        e ->
-            causes
-                .addObject()
-                .put("reason", e.reason())
-                .put("message", e.message())
-                .put("field", e.path()));
+    errors.forEach(e ->
+        causes
+            .addObject()
+            .put("reason", e.reason())
+            .put("message", e.message())
+            .put("field", e.path()));
     List<String> texts = errors.stream().map(FieldError::toString).toList();
     String all = texts.size() == 1 ? texts.getFirst() : "[" + String.join(", ", texts) + "]";
     return new ApiError(

@@ -68,29 +68,27 @@ final class Deletion {
     options
         .uid()
         .filter(uid -> !uid.equals(Meta.uid(live)))
-        .ifPresent(
-            uid -> {
-              throw ApiError.conflict(
-                  type,
-                  Meta.name(live),
-                  "Precondition failed: UID in precondition: "
-                      + uid
-                      + ", UID in object meta: "
-                      + Meta.uid(live));
-            });
+        .ifPresent(uid -> {
+          throw ApiError.conflict(
+              type,
+              Meta.name(live),
+              "Precondition failed: UID in precondition: "
+                  + uid
+                  + ", UID in object meta: "
+                  + Meta.uid(live));
+        });
     options
         .resourceVersion()
         .filter(version -> !version.equals(Meta.resourceVersion(live)))
-        .ifPresent(
-            version -> {
-              throw ApiError.conflict(
-                  type,
-                  Meta.name(live),
-                  "Precondition failed: ResourceVersion in precondition: "
-                      + version
-                      + ", ResourceVersion in object meta: "
-                      + Meta.resourceVersion(live));
-            });
+        .ifPresent(version -> {
+          throw ApiError.conflict(
+              type,
+              Meta.name(live),
+              "Precondition failed: ResourceVersion in precondition: "
+                  + version
+                  + ", ResourceVersion in object meta: "
+                  + Meta.resourceVersion(live));
+        });
   }
 
   /** The garbage collector takes these finalizers off when it has done its part. */
@@ -101,13 +99,12 @@ final class Deletion {
           case FOREGROUND -> Optional.of("foregroundDeletion");
           case ORPHAN -> Optional.of("orphan");
         };
-    finalizer.ifPresent(
-        f -> {
-          ArrayNode finalizers = Json.list(metadata, "finalizers");
-          if (Json.stream(finalizers).noneMatch(present -> present.asText().equals(f))) {
-            finalizers.add(f);
-          }
-        });
+    finalizer.ifPresent(f -> {
+      ArrayNode finalizers = Json.list(metadata, "finalizers");
+      if (Json.stream(finalizers).noneMatch(present -> present.asText().equals(f))) {
+        finalizers.add(f);
+      }
+    });
   }
 
   /** Only a pod that a kubelet may have started has one. */

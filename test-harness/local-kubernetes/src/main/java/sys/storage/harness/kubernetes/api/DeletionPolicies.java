@@ -36,12 +36,11 @@ final class DeletionPolicies {
 
   private static boolean concerns(JsonNode policy, ResourceType type, JsonNode live) {
     return Json.stream(Json.at(policy, "spec", "matchConstraints", "resourceRules"))
-        .anyMatch(
-            rule ->
-                has(rule, "operations", "DELETE")
-                    && has(rule, "apiGroups", type.group())
-                    && has(rule, "resources", type.plural())
-                    && has(rule, "resourceNames", Meta.name(live)));
+        .anyMatch(rule ->
+            has(rule, "operations", "DELETE")
+                && has(rule, "apiGroups", type.group())
+                && has(rule, "resources", type.plural())
+                && has(rule, "resourceNames", Meta.name(live)));
   }
 
   private static boolean has(JsonNode rule, String list, String value) {
@@ -52,14 +51,12 @@ final class DeletionPolicies {
     Json.stream(Json.at(policy, "spec", "validations"))
         .filter(rule -> !DeletionRule.allows(Json.text(rule, "expression"), live, type.schema()))
         .findFirst()
-        .ifPresent(
-            rule -> {
-              throw ApiError.forbidden(
-                  type,
-                  Meta.name(live),
-                  "ValidatingAdmissionPolicy '%s' with binding '%s' denied request: %s"
-                      .formatted(
-                          Meta.name(policy), Meta.name(binding), Json.text(rule, "message")));
-            });
+        .ifPresent(rule -> {
+          throw ApiError.forbidden(
+              type,
+              Meta.name(live),
+              "ValidatingAdmissionPolicy '%s' with binding '%s' denied request: %s"
+                  .formatted(Meta.name(policy), Meta.name(binding), Json.text(rule, "message")));
+        });
   }
 }

@@ -40,21 +40,15 @@ public record EventRecorder(ResourceApi api, String component, String host) {
     WriteOptions options = WriteOptions.by(component);
     try {
       api.store()
-          .transaction(
-              () ->
-                  api.find(events, namespace, name).isPresent()
-                      ? api.modify(
-                          events,
-                          namespace,
-                          name,
-                          ResourceApi.Part.MAIN,
-                          EventRecorder::again,
-                          options)
-                      : api.create(
-                          events,
-                          namespace,
-                          first(object, namespace, name, type, reason, message, fieldPath),
-                          options));
+          .transaction(() ->
+              api.find(events, namespace, name).isPresent()
+                  ? api.modify(
+                      events, namespace, name, ResourceApi.Part.MAIN, EventRecorder::again, options)
+                  : api.create(
+                      events,
+                      namespace,
+                      first(object, namespace, name, type, reason, message, fieldPath),
+                      options));
     } catch (ApiError e) {
       // Events are told, not promised: a namespace that is being deleted takes no more of them.
       LOG.debug("event {} of {} is not recorded: {}", reason, name, e.getMessage());

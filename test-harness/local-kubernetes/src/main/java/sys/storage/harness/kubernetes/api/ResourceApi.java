@@ -93,17 +93,16 @@ public final class ResourceApi {
           "create not allowed while custom resource definition is terminating");
     }
     ObjectNode candidate = admission.decode(type, body, options);
-    return store.transaction(
-        () -> {
-          admission.prepareCreate(type, namespace, candidate);
-          ObjectKey key = type.key(namespace, Meta.name(candidate));
-          ownership(type, Part.MAIN, options).update(nothing(type), candidate, Meta.now());
-          admission.validate(type, candidate, Optional.empty());
-          if (store.get(key).isPresent()) {
-            throw ApiError.alreadyExists(type, key.name());
-          }
-          return options.dryRun() ? candidate : admission.commit(type, key, candidate);
-        });
+    return store.transaction(() -> {
+      admission.prepareCreate(type, namespace, candidate);
+      ObjectKey key = type.key(namespace, Meta.name(candidate));
+      ownership(type, Part.MAIN, options).update(nothing(type), candidate, Meta.now());
+      admission.validate(type, candidate, Optional.empty());
+      if (store.get(key).isPresent()) {
+        throw ApiError.alreadyExists(type, key.name());
+      }
+      return options.dryRun() ? candidate : admission.commit(type, key, candidate);
+    });
   }
 
   /** Replaces an object; a resourceVersion in the body must be the present one. */
@@ -126,11 +125,10 @@ public final class ResourceApi {
       Part part,
       Function<ObjectNode, ObjectNode> change,
       WriteOptions options) {
-    return store.transaction(
-        () -> {
-          ObjectNode live = get(type, namespace, name);
-          return change(type, live, part, change.apply(live.deepCopy()), options);
-        });
+    return store.transaction(() -> {
+      ObjectNode live = get(type, namespace, name);
+      return change(type, live, part, change.apply(live.deepCopy()), options);
+    });
   }
 
   public ObjectNode patch(
@@ -143,15 +141,14 @@ public final class ResourceApi {
     if (patch.kind() == Patch.Kind.APPLY) {
       return apply(type, namespace, name, part, patch.body(), options);
     }
-    return store.transaction(
-        () -> {
-          ObjectNode live = get(type, namespace, name);
-          JsonNode patched = patched(type, live, patch);
-          if (!(patched instanceof ObjectNode wanted)) {
-            throw ApiError.badRequest("the patch does not leave an object");
-          }
-          return change(type, live, part, admission.decode(type, wanted, options), options);
-        });
+    return store.transaction(() -> {
+      ObjectNode live = get(type, namespace, name);
+      JsonNode patched = patched(type, live, patch);
+      if (!(patched instanceof ObjectNode wanted)) {
+        throw ApiError.badRequest("the patch does not leave an object");
+      }
+      return change(type, live, part, admission.decode(type, wanted, options), options);
+    });
   }
 
   private static JsonNode patched(ResourceType type, ObjectNode live, Patch patch) {
@@ -197,36 +194,32 @@ public final class ResourceApi {
     }
     ObjectNode configuration = admission.decodeConfiguration(type, object, options);
     admission.checkIdentity(type, configuration, namespace, name);
-    return store.transaction(
-        () -> {
-          Optional<ObjectNode> live = find(type, namespace, name);
-          if (live.isEmpty() && part != Part.MAIN) {
-            throw ApiError.notFound(type, name);
-          }
-          live.ifPresent(present -> requireVersion(type, present, configuration));
-          ObjectNode before = live.orElseGet(() -> nothing(type));
-          ObjectNode restricted = Parts.restrict(type, part, configuration);
-          ObjectNode merged;
-          try {
-            merged =
-                ownership(type, part, options)
-                    .apply(before, restricted, options.force(), Meta.now());
-          } catch (FieldConflict e) {
-            throw ApiError.fieldConflict(e);
-          }
-          if (live.isPresent()) {
-            admission.complete(type, merged);
-            return finish(type, live.get(), part, merged, options);
-          }
-          // As in Kubernetes, a version is a condition only for an object that exists.
-          Json.child(merged, "metadata").put("name", name).remove("resourceVersion");
-          admission.complete(type, merged);
-          admission.prepareCreate(type, namespace, merged);
-          admission.validate(type, merged, Optional.empty());
-          return options.dryRun()
-              ? merged
-              : admission.commit(type, type.key(namespace, name), merged);
-        });
+    return store.transaction(() -> {
+      Optional<ObjectNode> live = find(type, namespace, name);
+      if (live.isEmpty() && part != Part.MAIN) {
+        throw ApiError.notFound(type, name);
+      }
+      live.ifPresent(present -> requireVersion(type, present, configuration));
+      ObjectNode before = live.orElseGet(() -> nothing(type));
+      ObjectNode restricted = Parts.restrict(type, part, configuration);
+      ObjectNode merged;
+      try {
+        merged =
+            ownership(type, part, options).apply(before, restricted, options.force(), Meta.now());
+      } catch (FieldConflict e) {
+        throw ApiError.fieldConflict(e);
+      }
+      if (live.isPresent()) {
+        admission.complete(type, merged);
+        return finish(type, live.get(), part, merged, options);
+      }
+      // As in Kubernetes, a version is a condition only for an object that exists.
+      Json.child(merged, "metadata").put("name", name).remove("resourceVersion");
+      admission.complete(type, merged);
+      admission.prepareCreate(type, namespace, merged);
+      admission.validate(type, merged, Optional.empty());
+      return options.dryRun() ? merged : admission.commit(type, type.key(namespace, name), merged);
+    });
   }
 
   private ObjectNode change(
@@ -287,12 +280,11 @@ public final class ResourceApi {
    */
   public Optional<ObjectNode> delete(
       ResourceType type, String namespace, String name, DeleteOptions options) {
-    return store.transaction(
-        () -> {
-          ObjectNode live = get(type, namespace, name);
-          policies.check(type, live);
-          return deletion.delete(type, live, options);
-        });
+    return store.transaction(() -> {
+      ObjectNode live = get(type, namespace, name);
+      policies.check(type, live);
+      return deletion.delete(type, live, options);
+    });
   }
 
   /** Deletes all that a list would show. */
@@ -301,12 +293,11 @@ public final class ResourceApi {
       Optional<String> namespace,
       Predicate<JsonNode> wanted,
       DeleteOptions options) {
-    return store.transaction(
-        () -> {
-          List<ObjectNode> documents = list(type, namespace, wanted).documents();
-          documents.forEach(d -> deletion.delete(type, d, options));
-          return documents;
-        });
+    return store.transaction(() -> {
+      List<ObjectNode> documents = list(type, namespace, wanted).documents();
+      documents.forEach(d -> deletion.delete(type, d, options));
+      return documents;
+    });
   }
 
   private static ObjectNode nothing(ResourceType type) {

@@ -100,26 +100,24 @@ public record FieldOwnership(String manager, String apiVersion, String subresour
   private static void refuseConflicts(Map<Owner, Ownership> others, FieldSet touched)
       throws FieldConflict {
     Map<String, List<String>> byManager = new LinkedHashMap<>();
-    others.forEach(
-        (other, ownership) -> {
-          List<String> paths = ownership.fields().intersect(touched).paths();
-          if (!paths.isEmpty()) {
-            byManager.computeIfAbsent(describe(other), _ -> new ArrayList<>()).addAll(paths);
-          }
-        });
+    others.forEach((other, ownership) -> {
+      List<String> paths = ownership.fields().intersect(touched).paths();
+      if (!paths.isEmpty()) {
+        byManager.computeIfAbsent(describe(other), _ -> new ArrayList<>()).addAll(paths);
+      }
+    });
     if (byManager.isEmpty()) {
       return;
     }
     List<FieldConflict.Cause> causes = new ArrayList<>();
     List<String> parts = new ArrayList<>();
-    byManager.forEach(
-        (name, paths) -> {
-          paths.forEach(path -> causes.add(new FieldConflict.Cause(path, "conflict with " + name)));
-          parts.add(
-              paths.size() == 1
-                  ? "conflict with " + name + ": " + paths.getFirst()
-                  : "conflicts with " + name + ":\n- " + String.join("\n- ", paths));
-        });
+    byManager.forEach((name, paths) -> {
+      paths.forEach(path -> causes.add(new FieldConflict.Cause(path, "conflict with " + name)));
+      parts.add(
+          paths.size() == 1
+              ? "conflict with " + name + ": " + paths.getFirst()
+              : "conflicts with " + name + ":\n- " + String.join("\n- ", paths));
+    });
     String count = causes.size() == 1 ? "1 conflict" : causes.size() + " conflicts";
     throw new FieldConflict("Apply failed with " + count + ": " + String.join("\n", parts), causes);
   }

@@ -22,16 +22,15 @@ final class FieldSet {
     FieldSet set = new FieldSet();
     fields
         .properties()
-        .forEach(
-            entry -> {
-              if (entry.getKey().equals(".")) {
-                set.member = true;
-              } else {
-                FieldSet child = fromJson(entry.getValue());
-                child.member |= entry.getValue().isEmpty();
-                set.children.put(entry.getKey(), child);
-              }
-            });
+        .forEach(entry -> {
+          if (entry.getKey().equals(".")) {
+            set.member = true;
+          } else {
+            FieldSet child = fromJson(entry.getValue());
+            child.member |= entry.getValue().isEmpty();
+            set.children.put(entry.getKey(), child);
+          }
+        });
     return set;
   }
 
@@ -73,12 +72,11 @@ final class FieldSet {
     FieldSet result = new FieldSet();
     result.member = member || other.member;
     children.forEach((element, child) -> result.put(element, child.union(other.below(element))));
-    other.children.forEach(
-        (element, child) -> {
-          if (!children.containsKey(element)) {
-            result.put(element, child);
-          }
-        });
+    other.children.forEach((element, child) -> {
+      if (!children.containsKey(element)) {
+        result.put(element, child);
+      }
+    });
     return result;
   }
 

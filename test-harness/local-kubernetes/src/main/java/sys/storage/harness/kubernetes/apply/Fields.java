@@ -79,24 +79,22 @@ final class Fields {
       case GRANULAR ->
           value
               .properties()
-              .forEach(
-                  e ->
-                      descend(
-                          path,
-                          fieldElement(e.getKey()),
-                          () -> collect(e.getValue(), schema.field(e.getKey()), path, set, whole)));
+              .forEach(e ->
+                  descend(
+                      path,
+                      fieldElement(e.getKey()),
+                      () -> collect(e.getValue(), schema.field(e.getKey()), path, set, whole)));
       case SET -> value.forEach(v -> descend(path, valueElement(v), () -> set.insert(path)));
       case LIST_MAP ->
           byKey(value, schema)
-              .forEach(
-                  (element, item) ->
-                      descend(
-                          path,
-                          element,
-                          () -> {
-                            set.insert(path);
-                            collect(item, schema.item(), path, set, whole);
-                          }));
+              .forEach((element, item) ->
+                  descend(
+                      path,
+                      element,
+                      () -> {
+                        set.insert(path);
+                        collect(item, schema.item(), path, set, whole);
+                      }));
     }
   }
 

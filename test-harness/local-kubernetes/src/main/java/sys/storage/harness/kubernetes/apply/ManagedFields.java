@@ -89,11 +89,10 @@ final class ManagedFields {
 
   /** Takes fields away from all owners but one. */
   void disown(Owner except, FieldSet fields) {
-    byOwner.replaceAll(
-        (owner, present) ->
-            owner.equals(except)
-                ? present
-                : new Ownership(present.fields().minus(fields), present.time()));
+    byOwner.replaceAll((owner, present) ->
+        owner.equals(except)
+            ? present
+            : new Ownership(present.fields().minus(fields), present.time()));
     byOwner.values().removeIf(ownership -> ownership.fields().isEmpty());
   }
 

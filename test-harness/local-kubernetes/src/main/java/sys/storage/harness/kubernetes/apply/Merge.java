@@ -46,11 +46,9 @@ final class Merge {
     ObjectNode result = live.deepCopy();
     configuration
         .properties()
-        .forEach(
-            e ->
-                result.set(
-                    e.getKey(),
-                    merge(live.path(e.getKey()), e.getValue(), schema.field(e.getKey()))));
+        .forEach(e ->
+            result.set(
+                e.getKey(), merge(live.path(e.getKey()), e.getValue(), schema.field(e.getKey()))));
     return result;
   }
 

@@ -64,12 +64,11 @@ public final class StrategicMergePatch {
     }
     if (value instanceof ArrayNode items && schema.topology() == Schema.Topology.SET) {
       ArrayNode union = present instanceof ArrayNode list ? list.deepCopy() : Json.array();
-      items.forEach(
-          item -> {
-            if (Json.stream(union).noneMatch(item::equals)) {
-              union.add(item);
-            }
-          });
+      items.forEach(item -> {
+        if (Json.stream(union).noneMatch(item::equals)) {
+          union.add(item);
+        }
+      });
       return union;
     }
     return value.isObject() ? apply(present, value, schema) : value.deepCopy();
@@ -148,17 +147,15 @@ public final class StrategicMergePatch {
         ArrayNode ordered = Json.array();
         for (JsonNode wanted : entry.getValue()) {
           left.stream()
-              .filter(
-                  item ->
-                      key.isPresent()
-                          ? Json.same(item.path(key.get()), wanted.path(key.get()))
-                          : item.equals(wanted))
+              .filter(item ->
+                  key.isPresent()
+                      ? Json.same(item.path(key.get()), wanted.path(key.get()))
+                      : item.equals(wanted))
               .findFirst()
-              .ifPresent(
-                  item -> {
-                    left.remove(item);
-                    ordered.add(item);
-                  });
+              .ifPresent(item -> {
+                left.remove(item);
+                ordered.add(item);
+              });
         }
         result.set(name, ordered.addAll(left));
       }

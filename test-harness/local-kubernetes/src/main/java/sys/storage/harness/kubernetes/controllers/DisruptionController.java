@@ -107,19 +107,17 @@ public final class DisruptionController implements Controller {
   private int expected(List<ObjectNode> pods) {
     int wanted =
         pods.stream()
-            .map(
-                p ->
-                    Meta.controllerOf(p)
-                        .filter(o -> Json.text(o, "kind").equals("StatefulSet"))
-                        .map(o -> Meta.namespace(p) + "/" + Json.text(o, "name")))
+            .map(p ->
+                Meta.controllerOf(p)
+                    .filter(o -> Json.text(o, "kind").equals("StatefulSet"))
+                    .map(o -> Meta.namespace(p) + "/" + Json.text(o, "name")))
             .flatMap(Optional::stream)
             .distinct()
             .map(id -> id.split("/", 2))
-            .mapToInt(
-                id ->
-                    api.find(api.type("statefulsets"), id[0], id[1])
-                        .map(s -> Json.at(s, "spec", "replicas").asInt())
-                        .orElse(0))
+            .mapToInt(id ->
+                api.find(api.type("statefulsets"), id[0], id[1])
+                    .map(s -> Json.at(s, "spec", "replicas").asInt())
+                    .orElse(0))
             .sum();
     long alone = pods.stream().filter(p -> Meta.controllerOf(p).isEmpty()).count();
     return wanted + (int) alone;

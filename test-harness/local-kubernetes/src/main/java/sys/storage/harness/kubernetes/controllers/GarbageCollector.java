@@ -63,10 +63,9 @@ public final class GarbageCollector implements Controller {
 
   private Stream<ObjectNode> dependents(String uid) {
     return api.store().all().stream()
-        .filter(
-            d ->
-                Json.stream(Json.at(d, "metadata", "ownerReferences"))
-                    .anyMatch(o -> Json.text(o, "uid").equals(uid)));
+        .filter(d ->
+            Json.stream(Json.at(d, "metadata", "ownerReferences"))
+                .anyMatch(o -> Json.text(o, "uid").equals(uid)));
   }
 
   private Stream<ObjectNode> owners(JsonNode object) {
@@ -132,20 +131,18 @@ public final class GarbageCollector implements Controller {
     }
     dependents.stream()
         .filter(d -> !Meta.isDeleting(d))
-        .forEach(
-            d ->
-                api.delete(
-                    typeOf(d),
-                    Meta.namespace(d),
-                    Meta.name(d),
-                    DeleteOptions.PLAIN.withUid(Meta.uid(d))));
+        .forEach(d ->
+            api.delete(
+                typeOf(d),
+                Meta.namespace(d),
+                Meta.name(d),
+                DeleteOptions.PLAIN.withUid(Meta.uid(d))));
     boolean blocked =
         dependents(Meta.uid(owner))
             .flatMap(d -> Json.stream(Json.at(d, "metadata", "ownerReferences")))
-            .anyMatch(
-                o ->
-                    Json.text(o, "uid").equals(Meta.uid(owner))
-                        && o.path("blockOwnerDeletion").asBoolean());
+            .anyMatch(o ->
+                Json.text(o, "uid").equals(Meta.uid(owner))
+                    && o.path("blockOwnerDeletion").asBoolean());
     if (!blocked) {
       changeList(owner, "finalizers", f -> f.asText().equals(FOREGROUND));
     }

@@ -260,12 +260,11 @@ public final class StatefulSetController implements Controller {
       claimed.add(Meta.name(template));
     }
     spec.path("volumes")
-        .forEach(
-            v -> {
-              if (!claimed.contains(Json.text(v, "name"))) {
-                volumes.add(v);
-              }
-            });
+        .forEach(v -> {
+          if (!claimed.contains(Json.text(v, "name"))) {
+            volumes.add(v);
+          }
+        });
     if (!volumes.isEmpty()) {
       spec.putArray("volumes").addAll(volumes);
     }

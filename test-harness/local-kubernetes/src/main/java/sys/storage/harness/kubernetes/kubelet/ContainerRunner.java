@@ -286,13 +286,12 @@ final class ContainerRunner {
   }
 
   private void terminated(ContainerState.Terminated end) {
-    update(
-        () -> {
-          state = end;
-          process = Optional.empty();
-          started = false;
-          ready = false;
-        });
+    update(() -> {
+      state = end;
+      process = Optional.empty();
+      started = false;
+      ready = false;
+    });
   }
 
   private void become(ContainerState next) {
@@ -324,11 +323,10 @@ final class ContainerRunner {
       stopRequested.countDown();
       running = process;
     }
-    running.ifPresent(
-        p -> {
-          event("Normal", "Killing", "Stopping container " + name());
-          terminate(p, grace);
-        });
+    running.ifPresent(p -> {
+      event("Normal", "Killing", "Stopping container " + name());
+      terminate(p, grace);
+    });
   }
 
   private static void terminate(Process process, Duration grace) {

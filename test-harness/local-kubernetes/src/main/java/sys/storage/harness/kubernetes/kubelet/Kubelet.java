@@ -238,12 +238,11 @@ public final class Kubelet implements PodLogs, AutoCloseable {
     PodRunner runner = runners.get(Meta.uid(pod));
     return Optional.ofNullable(runner)
         .flatMap(r -> r.container(container))
-        .orElseThrow(
-            () ->
-                ApiError.badRequest(
-                    container.isEmpty()
-                        ? "pod " + Meta.name(pod) + " is waiting to start"
-                        : "container " + container + " is not valid for pod " + Meta.name(pod)));
+        .orElseThrow(() ->
+            ApiError.badRequest(
+                container.isEmpty()
+                    ? "pod " + Meta.name(pod) + " is waiting to start"
+                    : "container " + container + " is not valid for pod " + Meta.name(pod)));
   }
 
   @Override

@@ -35,45 +35,40 @@ final class PodStatusWriter {
   }
 
   void write(List<ContainerRunner> initContainers, List<ContainerRunner> containers) {
-    change(
-        status -> {
-          status
-              .put("phase", phase(initContainers, containers))
-              .put("hostIP", "127.0.0.1")
-              .put("podIP", address);
-          if (!status.has("startTime")) {
-            status.put("startTime", Meta.now()); // That of its first conditions.
-          }
-          status.putArray("hostIPs").addObject().put("ip", "127.0.0.1");
-          status.putArray("podIPs").addObject().put("ip", address);
-          boolean initialized = initContainers.stream().allMatch(PodStatusWriter::succeeded);
-          boolean ready =
-              initialized
-                  && !containers.isEmpty()
-                  && containers.stream().allMatch(ContainerRunner::isReady);
-          String unready =
-              containers.stream()
-                  .filter(c -> !c.isReady())
-                  .map(ContainerRunner::name)
-                  .toList()
-                  .toString();
-          String why = ready ? "" : "containers with unready status: " + unready;
-          String reason = ready ? "" : "ContainersNotReady";
-          condition(status, "PodReadyToStartContainers", true, "", "");
-          condition(
-              status,
-              "Initialized",
-              initialized,
-              initialized ? "" : "ContainersNotInitialized",
-              "");
-          condition(status, "Ready", ready, reason, why);
-          condition(status, "ContainersReady", ready, reason, why);
-          condition(status, "PodScheduled", true, "", "");
-          if (!initContainers.isEmpty()) {
-            statuses(status.putArray("initContainerStatuses"), initContainers);
-          }
-          statuses(status.putArray("containerStatuses"), containers);
-        });
+    change(status -> {
+      status
+          .put("phase", phase(initContainers, containers))
+          .put("hostIP", "127.0.0.1")
+          .put("podIP", address);
+      if (!status.has("startTime")) {
+        status.put("startTime", Meta.now()); // That of its first conditions.
+      }
+      status.putArray("hostIPs").addObject().put("ip", "127.0.0.1");
+      status.putArray("podIPs").addObject().put("ip", address);
+      boolean initialized = initContainers.stream().allMatch(PodStatusWriter::succeeded);
+      boolean ready =
+          initialized
+              && !containers.isEmpty()
+              && containers.stream().allMatch(ContainerRunner::isReady);
+      String unready =
+          containers.stream()
+              .filter(c -> !c.isReady())
+              .map(ContainerRunner::name)
+              .toList()
+              .toString();
+      String why = ready ? "" : "containers with unready status: " + unready;
+      String reason = ready ? "" : "ContainersNotReady";
+      condition(status, "PodReadyToStartContainers", true, "", "");
+      condition(
+          status, "Initialized", initialized, initialized ? "" : "ContainersNotInitialized", "");
+      condition(status, "Ready", ready, reason, why);
+      condition(status, "ContainersReady", ready, reason, why);
+      condition(status, "PodScheduled", true, "", "");
+      if (!initContainers.isEmpty()) {
+        statuses(status.putArray("initContainerStatuses"), initContainers);
+      }
+      statuses(status.putArray("containerStatuses"), containers);
+    });
   }
 
   private static void statuses(ArrayNode list, List<ContainerRunner> containers) {

@@ -103,10 +103,8 @@ final class PodVolumes {
         .flatMap(
             c -> api.find(api.type("persistentvolumes"), "", Json.text(c, "spec", "volumeName")))
         .map(v -> Path.of(Json.text(v, "spec", "hostPath", "path")))
-        .orElseThrow(
-            () ->
-                new ConfigurationMissing(
-                    "persistentvolumeclaim \"" + claimName + "\" is not bound"));
+        .orElseThrow(() ->
+            new ConfigurationMissing("persistentvolumeclaim \"" + claimName + "\" is not bound"));
   }
 
   private void write(Path directory, JsonNode source, String plural, String name)

@@ -71,12 +71,11 @@ public record ProcessIdentity(long pid, Start start) {
   public Optional<ProcessHandle> find() {
     return ProcessHandle.of(pid)
         .filter(process -> !ProcessEnd.hasCome(process))
-        .filter(
-            process ->
-                switch (start) {
-                  case Start.SinceBoot known -> sinceBoot(pid).filter(known::equals).isPresent();
-                  case Start.ByClock known -> known.isNear(byClock(process));
-                });
+        .filter(process ->
+            switch (start) {
+              case Start.SinceBoot known -> sinceBoot(pid).filter(known::equals).isPresent();
+              case Start.ByClock known -> known.isNear(byClock(process));
+            });
   }
 
   private static Optional<Start> sinceBoot(long pid) {

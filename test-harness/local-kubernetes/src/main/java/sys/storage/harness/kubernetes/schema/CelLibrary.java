@@ -113,11 +113,10 @@ final class CelLibrary {
 
   private static Quantity quantity(String text) {
     return Quantity.parse(text)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "quantities must match the regular expression"
-                        + " '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "quantities must match the regular expression"
+                    + " '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"));
   }
 
   private void declare(String name, CelOverloadDecl... overloads) {

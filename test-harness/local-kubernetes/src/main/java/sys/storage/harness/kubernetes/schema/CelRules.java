@@ -74,10 +74,9 @@ public record CelRules(
     Map<String, CelRules> properties = new LinkedHashMap<>();
     schema
         .properties()
-        .forEach(
-            (name, field) ->
-                compile(field, path + ".properties[" + name + "]", problems)
-                    .ifPresent(child -> properties.put(name, child)));
+        .forEach((name, field) ->
+            compile(field, path + ".properties[" + name + "]", problems)
+                .ifPresent(child -> properties.put(name, child)));
     Optional<CelRules> items = schema.items().flatMap(s -> compile(s, path + ".items", problems));
     Optional<CelRules> values =
         schema.additional().flatMap(s -> compile(s, path + ".additionalProperties", problems));
@@ -108,20 +107,14 @@ public record CelRules(
       checkRules(value, old, path, violations);
     }
     String prefix = path.isEmpty() ? "" : path + ".";
-    properties.forEach(
-        (name, child) ->
-            child.check(value.path(name), below(old, name), prefix + name, violations));
-    values.ifPresent(
-        child ->
-            value.properties().stream()
-                .filter(e -> !schema.properties().containsKey(e.getKey()))
-                .forEach(
-                    e ->
-                        child.check(
-                            e.getValue(),
-                            below(old, e.getKey()),
-                            prefix + e.getKey(),
-                            violations)));
+    properties.forEach((name, child) ->
+        child.check(value.path(name), below(old, name), prefix + name, violations));
+    values.ifPresent(child ->
+        value.properties().stream()
+            .filter(e -> !schema.properties().containsKey(e.getKey()))
+            .forEach(e ->
+                child.check(
+                    e.getValue(), below(old, e.getKey()), prefix + e.getKey(), violations)));
     items.ifPresent(child -> checkItems(child, value, old, path, violations));
   }
 
@@ -131,14 +124,10 @@ public record CelRules(
     Optional<Object> oldSelf = old.flatMap(o -> Optional.ofNullable(CelValues.of(o, schema)));
     for (Rule rule : rules) {
       rule.violation(self, oldSelf)
-          .ifPresent(
-              message ->
-                  violations.add(
-                      new Violation(
-                          fieldPath(path, rule.fieldPath()),
-                          rule.reason(),
-                          schema.type(),
-                          message)));
+          .ifPresent(message ->
+              violations.add(
+                  new Violation(
+                      fieldPath(path, rule.fieldPath()), rule.reason(), schema.type(), message)));
     }
   }
 
@@ -162,11 +151,10 @@ public record CelRules(
       JsonNode item = list.get(i);
       Optional<JsonNode> oldItem =
           keyed
-              ? old.flatMap(
-                  o ->
-                      Json.stream(o)
-                          .filter(x -> schema.keyOf(x).equals(schema.keyOf(item)))
-                          .findFirst())
+              ? old.flatMap(o ->
+                  Json.stream(o)
+                      .filter(x -> schema.keyOf(x).equals(schema.keyOf(item)))
+                      .findFirst())
               : Optional.empty();
       child.check(item, oldItem, path + "[" + i + "]", violations);
     }

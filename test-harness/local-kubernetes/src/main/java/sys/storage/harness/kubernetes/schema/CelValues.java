@@ -62,13 +62,11 @@ final class CelValues {
   private static Map<String, @Nullable Object> object(JsonNode node, Schema schema) {
     Map<String, @Nullable Object> map = new LinkedHashMap<>();
     node.properties()
-        .forEach(
-            e -> {
-              boolean field = schema.properties().containsKey(e.getKey());
-              map.put(
-                  field ? escape(e.getKey()) : e.getKey(),
-                  of(e.getValue(), schema.field(e.getKey())));
-            });
+        .forEach(e -> {
+          boolean field = schema.properties().containsKey(e.getKey());
+          map.put(
+              field ? escape(e.getKey()) : e.getKey(), of(e.getValue(), schema.field(e.getKey())));
+        });
     return map;
   }
 

@@ -23,9 +23,8 @@ final class RequestCounts {
   /** In Prometheus' text format. */
   String text() {
     var text = new StringBuilder("# TYPE apiserver_request_total counter\n");
-    counts.forEach(
-        (labels, count) ->
-            text.append("apiserver_request_total{%s} %d%n".formatted(labels, count.sum())));
+    counts.forEach((labels, count) ->
+        text.append("apiserver_request_total{%s} %d%n".formatted(labels, count.sum())));
     return text.toString();
   }
 }

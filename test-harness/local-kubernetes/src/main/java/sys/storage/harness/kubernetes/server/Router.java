@@ -44,11 +44,10 @@ final class Router {
     return switch (path.getFirst()) {
       case "api", "apis" ->
           ResourcePath.parse(path)
-              .map(
-                  p -> {
-                    counts.count(request.method(), p);
-                    return resources.handle(request, p);
-                  })
+              .map(p -> {
+                counts.count(request.method(), p);
+                return resources.handle(request, p);
+              })
               .orElseGet(() -> discovery.handle(request));
       case "openapi" -> openApi.handle(request);
       case "version" -> Response.Document.ok(discovery.version());

@@ -115,17 +115,16 @@ final class Subresources {
     }
     JsonNode options = request.json().path("deleteOptions");
     return api.store()
-        .transaction(
-            () -> {
-              ObjectNode pod = api.get(pods, namespace, name);
-              spendBudget(pod);
-              api.delete(
-                  pods,
-                  namespace,
-                  name,
-                  DeleteOptions.parse(options, Optional.empty(), Optional.empty(), false));
-              return Statuses.success();
-            });
+        .transaction(() -> {
+          ObjectNode pod = api.get(pods, namespace, name);
+          spendBudget(pod);
+          api.delete(
+              pods,
+              namespace,
+              name,
+              DeleteOptions.parse(options, Optional.empty(), Optional.empty(), false));
+          return Statuses.success();
+        });
   }
 
   private void spendBudget(ObjectNode pod) {

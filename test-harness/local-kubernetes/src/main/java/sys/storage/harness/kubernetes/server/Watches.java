@@ -62,14 +62,13 @@ final class Watches {
   private record Start(List<ObjectNode> existing, long revision, Subscription changes) {}
 
   private Start listAndSubscribe(Feed feed) {
-    return store.transaction(
-        () -> {
-          ObjectStore.Listing listing = store.list(feed.storedResource(), feed.namespace);
-          return new Start(
-              listing.documents().stream().filter(feed.selection).toList(),
-              listing.revision(),
-              store.subscribe(feed::concerns));
-        });
+    return store.transaction(() -> {
+      ObjectStore.Listing listing = store.list(feed.storedResource(), feed.namespace);
+      return new Start(
+          listing.documents().stream().filter(feed.selection).toList(),
+          listing.revision(),
+          store.subscribe(feed::concerns));
+    });
   }
 
   private Start resume(Feed feed, long revision) {

@@ -81,30 +81,28 @@ public final class ObjectStore {
 
   /** Puts a document, new or changed, and stamps the next revision on it. */
   public ObjectNode put(ObjectKey key, ObjectNode document) {
-    return transaction(
-        () -> {
-          revision++;
-          stamp(document, revision);
-          Optional<ObjectNode> previous = Optional.ofNullable(documents.put(key, document));
-          Change.Type type = previous.isPresent() ? Change.Type.MODIFIED : Change.Type.ADDED;
-          publish(new Change(revision, type, key, document, previous));
-          return document;
-        });
+    return transaction(() -> {
+      revision++;
+      stamp(document, revision);
+      Optional<ObjectNode> previous = Optional.ofNullable(documents.put(key, document));
+      Change.Type type = previous.isPresent() ? Change.Type.MODIFIED : Change.Type.ADDED;
+      publish(new Change(revision, type, key, document, previous));
+      return document;
+    });
   }
 
   /** Removes a document; does nothing when it is not there. */
   public void remove(ObjectKey key) {
-    transaction(
-        () -> {
-          Optional<ObjectNode> previous = Optional.ofNullable(documents.remove(key));
-          if (previous.isPresent()) {
-            revision++;
-            ObjectNode last = previous.get().deepCopy();
-            stamp(last, revision);
-            publish(new Change(revision, Change.Type.DELETED, key, last, previous));
-          }
-          return previous;
-        });
+    transaction(() -> {
+      Optional<ObjectNode> previous = Optional.ofNullable(documents.remove(key));
+      if (previous.isPresent()) {
+        revision++;
+        ObjectNode last = previous.get().deepCopy();
+        stamp(last, revision);
+        publish(new Change(revision, Change.Type.DELETED, key, last, previous));
+      }
+      return previous;
+    });
   }
 
   private void publish(Change change) {
@@ -143,11 +141,10 @@ public final class ObjectStore {
 
   /** Follows what happens from now on. */
   public Subscription subscribe(Predicate<Change> interest) {
-    return transaction(
-        () -> {
-          Subscription subscription = new Subscription(interest, subscriptions::remove);
-          subscriptions.add(subscription);
-          return subscription;
-        });
+    return transaction(() -> {
+      Subscription subscription = new Subscription(interest, subscriptions::remove);
+      subscriptions.add(subscription);
+      return subscription;
+    });
   }
 }

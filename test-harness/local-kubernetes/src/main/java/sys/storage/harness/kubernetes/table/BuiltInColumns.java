@@ -192,15 +192,14 @@ final class BuiltInColumns {
   private static String accessModes(JsonNode modes) {
     return Json.stream(modes)
         .map(JsonNode::asText)
-        .map(
-            mode ->
-                switch (mode) {
-                  case "ReadWriteOnce" -> "RWO";
-                  case "ReadOnlyMany" -> "ROX";
-                  case "ReadWriteMany" -> "RWX";
-                  case "ReadWriteOncePod" -> "RWOP";
-                  default -> mode;
-                })
+        .map(mode ->
+            switch (mode) {
+              case "ReadWriteOnce" -> "RWO";
+              case "ReadOnlyMany" -> "ROX";
+              case "ReadWriteMany" -> "RWX";
+              case "ReadWriteOncePod" -> "RWOP";
+              default -> mode;
+            })
         .collect(Collectors.joining(","));
   }
 

@@ -51,12 +51,11 @@ final class JsonPath {
         node.forEach(next::add);
       } else {
         String[] field = step.group(5).split("\\.", -1);
-        node.forEach(
-            item -> {
-              if (Json.text(item, field).equals(step.group(6))) {
-                next.add(item);
-              }
-            });
+        node.forEach(item -> {
+          if (Json.text(item, field).equals(step.group(6))) {
+            next.add(item);
+          }
+        });
       }
     }
     return next;

@@ -46,10 +46,9 @@ final class PodColumns {
     Optional<String> reason =
         Json.stream(statuses(pod))
             .map(s -> s.path("state"))
-            .map(
-                state ->
-                    Json.optionalText(state, "waiting", "reason")
-                        .or(() -> Json.optionalText(state, "terminated", "reason")))
+            .map(state ->
+                Json.optionalText(state, "waiting", "reason")
+                    .or(() -> Json.optionalText(state, "terminated", "reason")))
             .flatMap(Optional::stream)
             .findFirst();
     return reason

@@ -29,11 +29,9 @@ final class ClaimRules implements KindRules {
 
   private static Optional<String> defaultClass(ObjectStore store) {
     return store.list("storageclasses.storage.k8s.io", Optional.empty()).documents().stream()
-        .filter(
-            c ->
-                Json.text(
-                        c, "metadata", "annotations", "storageclass.kubernetes.io/is-default-class")
-                    .equals("true"))
+        .filter(c ->
+            Json.text(c, "metadata", "annotations", "storageclass.kubernetes.io/is-default-class")
+                .equals("true"))
         .map(c -> Json.text(c, "metadata", "name"))
         .findFirst();
   }
@@ -70,12 +68,11 @@ final class ClaimRules implements KindRules {
     }
     Quantity.parse(Json.at(live, "resources", "requests", "storage").asText(""))
         .filter(before -> size.isPresent() && size.get().compareTo(before) < 0)
-        .ifPresent(
-            _ ->
-                errors.add(
-                    FieldError.forbidden(
-                        "spec.resources.requests.storage",
-                        "field can not be less than status.capacity")));
+        .ifPresent(_ ->
+            errors.add(
+                FieldError.forbidden(
+                    "spec.resources.requests.storage",
+                    "field can not be less than status.capacity")));
   }
 
   /** Only a bound claim may ask for more, and for nothing but storage. */

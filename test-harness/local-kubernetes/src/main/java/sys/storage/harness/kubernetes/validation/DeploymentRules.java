@@ -31,11 +31,9 @@ final class DeploymentRules implements KindRules {
     }
     live.map(l -> Json.at(l, "spec", "selector"))
         .filter(selector -> !Json.same(selector, spec.path("selector")))
-        .ifPresent(
-            _ ->
-                errors.add(
-                    FieldError.invalid(
-                        "spec.selector", spec.path("selector"), "field is immutable")));
+        .ifPresent(_ ->
+            errors.add(
+                FieldError.invalid("spec.selector", spec.path("selector"), "field is immutable")));
     return errors;
   }
 }

@@ -231,9 +231,8 @@ final class SchemaCheck {
     value.properties().forEach(e -> fields.put(e.getKey(), e.getValue()));
     schema.properties().keySet().stream()
         .filter(fields::containsKey)
-        .forEach(
-            name ->
-                visitField(requireNonNull(fields.remove(name)), schema.field(name), prefix + name));
+        .forEach(name ->
+            visitField(requireNonNull(fields.remove(name)), schema.field(name), prefix + name));
     fields.forEach((name, field) -> visitField(field, schema.field(name), prefix + name));
   }
 

@@ -24,9 +24,8 @@ final class SecretRules implements KindRules {
       ObjectNode data = Json.child(object, "data");
       Base64.Encoder encoder = Base64.getEncoder();
       Meta.strings(object.path("stringData"))
-          .forEach(
-              (key, text) ->
-                  data.put(key, encoder.encodeToString(text.getBytes(StandardCharsets.UTF_8))));
+          .forEach((key, text) ->
+              data.put(key, encoder.encodeToString(text.getBytes(StandardCharsets.UTF_8))));
       object.remove("stringData");
     }
   }

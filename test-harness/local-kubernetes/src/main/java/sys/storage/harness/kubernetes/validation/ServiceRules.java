@@ -70,11 +70,10 @@ final class ServiceRules implements KindRules {
     JsonNode address = Json.at(candidate, "spec", "clusterIP");
     return live.map(l -> Json.at(l, "spec", "clusterIP"))
         .filter(present -> !present.isMissingNode() && !Json.same(present, address))
-        .map(
-            _ ->
-                List.of(
-                    FieldError.invalid(
-                        "spec.clusterIPs[0]", "[" + address + "]", "may not change once set")))
+        .map(_ ->
+            List.of(
+                FieldError.invalid(
+                    "spec.clusterIPs[0]", "[" + address + "]", "may not change once set")))
         .orElse(List.of());
   }
 }

@@ -49,7 +49,8 @@ class ApplyContractTest extends ContractTest {
                 """
                 {"f:spec":{"f:image":{},
                   "f:ports":{"k:{\\"name\\":\\"p\\"}":{".":{},"f:name":{},"f:port":{}}},
-                  "f:set":{"v:\\"x\\"":{}}}}"""));
+                  "f:set":{"v:\\"x\\"":{}}}}\
+                """));
   }
 
   @Test
@@ -181,7 +182,8 @@ class ApplyContractTest extends ContractTest {
     String status =
         """
         {"apiVersion":"contract.example.org/v1","kind":"Widget","metadata":{"name":"w"},
-         "status":{"phase":"Up","conditions":[{"type":"Ready","status":"True"}]}}""";
+         "status":{"phase":"Up","conditions":[{"type":"Ready","status":"True"}]}}\
+        """;
     Reply first = server.applyByForce(path() + "/status", "operator", status);
     assertThat(first.text("status", "phase")).isEqualTo("Up");
     JsonNode entry = entryOf(first, "operator");
@@ -191,7 +193,8 @@ class ApplyContractTest extends ContractTest {
             Json.parse(
                 """
                 {"f:status":{"f:phase":{},
-                  "f:conditions":{"k:{\\"type\\":\\"Ready\\"}":{".":{},"f:type":{},"f:status":{}}}}}"""));
+                  "f:conditions":{"k:{\\"type\\":\\"Ready\\"}":{".":{},"f:type":{},"f:status":{}}}}}\
+                """));
     Reply second = server.applyByForce(path() + "/status", "operator", status);
     assertThat(second.version()).isEqualTo(first.version());
   }
@@ -231,7 +234,8 @@ class ApplyContractTest extends ContractTest {
               "env":[{"name":"A","value":"1"}],
               "resources":{"requests":{"cpu":"100m"}}}]}},
            "volumeClaimTemplates":[{"metadata":{"name":"data"},
-             "spec":{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}]}}""";
+             "spec":{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}]}}\
+        """;
     String path = statefulSets() + "/s";
     Reply first = server.applyByForce(path, "operator", set);
     assertThat(first.code()).isEqualTo(201);

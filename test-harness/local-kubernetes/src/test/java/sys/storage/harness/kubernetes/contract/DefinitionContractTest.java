@@ -26,18 +26,17 @@ class DefinitionContractTest extends ContractTest {
         """
         {"metadata":{"name":"things.%1$s"},"spec":{"group":"%1$s","scope":"Namespaced",
           "names":{"plural":"things","kind":"Thing"},"versions":[{"name":"v1","served":true,
-          "storage":true,"schema":{"openAPIV3Schema":{"type":"object"}}}]}}"""
+          "storage":true,"schema":{"openAPIV3Schema":{"type":"object"}}}]}}\
+        """
             .formatted(GROUP));
     eventually(() -> verbs().contains("create"));
     String things = RESOURCES + "/namespaces/" + namespace() + "/things";
-    eventually(
-        () ->
-            server
-                    .post(
-                        things,
-                        thing("held").replace("}}", ",\"finalizers\":[\"example.org/hold\"]}}"))
-                    .code()
-                == 201);
+    eventually(() ->
+        server
+                .post(
+                    things, thing("held").replace("}}", ",\"finalizers\":[\"example.org/hold\"]}}"))
+                .code()
+            == 201);
 
     server.delete(DEFINITION, "");
     eventually(() -> server.get(things + "/held").body().at("/metadata").has("deletionTimestamp"));
@@ -62,17 +61,20 @@ class DefinitionContractTest extends ContractTest {
     String versions =
         """
         "versions":[{"name":"v1","served":true,"storage":true,"schema":{"openAPIV3Schema":
-          {"type":"object","properties":{"spec":{"type":"object","properties":{%s}}}}}}]""";
+          {"type":"object","properties":{"spec":{"type":"object","properties":{%s}}}}}}]\
+        """;
     server.post(
         DEFINITIONS,
         """
         {"metadata":{"name":"things.%1$s"},"spec":{"group":"%1$s","scope":"Namespaced",
-          "names":{"plural":"things","kind":"Thing"},%2$s}}"""
+          "names":{"plural":"things","kind":"Thing"},%2$s}}\
+        """
             .formatted(group, versions.formatted("")));
     String things = "/apis/%s/v1/namespaces/%s/things".formatted(group, namespace());
     String thing =
         """
-        {"apiVersion":"%s/v1","kind":"Thing","metadata":{"name":"old"},"spec":{}}"""
+        {"apiVersion":"%s/v1","kind":"Thing","metadata":{"name":"old"},"spec":{}}\
+        """
             .formatted(group);
     eventually(() -> server.post(things, thing).code() == 201);
 
@@ -98,7 +100,8 @@ class DefinitionContractTest extends ContractTest {
           "apiVersions":["*"],"operations":["DELETE"],"resources":["namespaces"],
           "resourceNames":["%1$s"]}]},"validations":[{"message":"it stays","reason":"Forbidden","expression":
           "has(oldObject.metadata.annotations) && 'example.org/may-go' in oldObject.metadata.annotations"
-          }]}}"""
+          }]}}\
+        """
             .formatted(name));
     server.post(
         registration + "ybindings",

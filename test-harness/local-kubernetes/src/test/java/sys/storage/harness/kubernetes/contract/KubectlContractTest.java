@@ -176,7 +176,8 @@ class KubectlContractTest extends ContractTest {
         """
         {"metadata":{"name":"e"},"reason":"Tested","message":"told by the test","type":"Normal",
          "involvedObject":{"apiVersion":"contract.example.org/v1","kind":"Widget","name":"w",
-           "namespace":"%s","uid":"%s"},"source":{"component":"test"}}"""
+           "namespace":"%s","uid":"%s"},"source":{"component":"test"}}\
+        """
             .formatted(namespace(), uid));
     assertThat(kubectl.run("describe", "wd", "w"))
         .contains("Image:        a")
@@ -195,7 +196,8 @@ class KubectlContractTest extends ContractTest {
           {"metadata":{"name":"%s"},"reason":"Tested","message":"%s","type":"Normal",
            "involvedObject":{"apiVersion":"contract.example.org/v1","kind":"Widget","name":"w",
              "namespace":"%s"},"source":{"component":"test"},"count":1,
-           "firstTimestamp":"2026-01-01T00:00:%sZ","lastTimestamp":"2026-01-01T00:00:%sZ"}"""
+           "firstTimestamp":"2026-01-01T00:00:%sZ","lastTimestamp":"2026-01-01T00:00:%sZ"}\
+          """
               .formatted(event[0], event[0], namespace(), event[1], event[1]));
     }
     List<String> inOrder = List.of("early", "middle", "late");

@@ -20,7 +20,8 @@ class OwnershipContractTest extends ContractTest {
         maps(),
         """
         {"metadata":{"name":"owned","ownerReferences":[{"apiVersion":"v1","kind":"ConfigMap",
-          "name":"owner","uid":"%s","controller":true,"blockOwnerDeletion":true}]}}"""
+          "name":"owner","uid":"%s","controller":true,"blockOwnerDeletion":true}]}}\
+        """
             .formatted(uid));
   }
 

@@ -57,7 +57,8 @@ class PatchContractTest extends ContractTest {
             [{"op":"test","path":"/spec/image","value":"a"},
              {"op":"add","path":"/spec/list/-","value":"c"},
              {"op":"remove","path":"/spec/list/0"},
-             {"op":"replace","path":"/spec/replicas","value":5}]""");
+             {"op":"replace","path":"/spec/replicas","value":5}]\
+            """);
     assertThat(reply.at("spec", "list")).isEqualTo(Json.parse("[\"b\",\"c\"]"));
     assertThat(reply.number("spec", "replicas")).isEqualTo(5);
   }
@@ -70,7 +71,8 @@ class PatchContractTest extends ContractTest {
             path,
             """
             [{"op":"replace","path":"/spec/replicas","value":5},
-             {"op":"test","path":"/spec/image","value":"z"}]""");
+             {"op":"test","path":"/spec/image","value":"z"}]\
+            """);
     assertThat(reply.code()).isEqualTo(422);
     assertThat(reply.text("reason")).isEqualTo("Invalid");
     assertThat(server.get(path).number("spec", "replicas")).isEqualTo(3);
@@ -83,13 +85,15 @@ class PatchContractTest extends ContractTest {
         services,
         """
         {"metadata":{"name":"s"},"spec":{"clusterIP":"None","ports":[
-          {"name":"a","port":1},{"name":"b","port":2}]}}""");
+          {"name":"a","port":1},{"name":"b","port":2}]}}\
+        """);
     Reply reply =
         server.patch(
             services + "/s",
             STRATEGIC_PATCH,
             """
-            {"spec":{"ports":[{"port":2,"name":"c"},{"port":1,"$patch":"delete"},{"name":"d","port":3}]}}""");
+            {"spec":{"ports":[{"port":2,"name":"c"},{"port":1,"$patch":"delete"},{"name":"d","port":3}]}}\
+            """);
     assertThat(reply.code()).isEqualTo(200);
     assertThat(Json.stream(reply.at("spec", "ports")).map(p -> Json.text(p, "name")))
         .containsExactlyInAnyOrder("c", "d");

@@ -144,10 +144,9 @@ class PresentationContractTest extends ContractTest {
         document.path("components").path("schemas").properties().stream().map(e -> e.getValue());
     JsonNode widget =
         schemas
-            .filter(
-                s ->
-                    Json.text(s.path("x-kubernetes-group-version-kind").path(0), "kind")
-                        .equals("Widget"))
+            .filter(s ->
+                Json.text(s.path("x-kubernetes-group-version-kind").path(0), "kind")
+                    .equals("Widget"))
             .findFirst()
             .orElseThrow();
     assertThat(Json.text(widget, "properties", "spec", "description")).isEqualTo("What is wanted.");
@@ -161,7 +160,8 @@ class PresentationContractTest extends ContractTest {
         core("events"),
         """
         {"metadata":{"name":"e"},"involvedObject":{"kind":"Widget","name":"w","namespace":"%s"},
-         "reason":"Tested","message":"told","type":"Normal","source":{"component":"test"}}"""
+         "reason":"Tested","message":"told","type":"Normal","source":{"component":"test"}}\
+        """
             .formatted(namespace()));
     JsonNode event =
         server.get("/apis/events.k8s.io/v1/namespaces/" + namespace() + "/events/e").body();

@@ -186,9 +186,8 @@ final class Server {
         "contract-" + ProcessHandle.current().pid() + "-" + NAMESPACES.incrementAndGet();
     post("/api/v1/namespaces", "{\"metadata\":{\"name\":\"" + namespace + "\"}}");
     Eventually.await()
-        .until(
-            () ->
-                get("/api/v1/namespaces/" + namespace + "/serviceaccounts/default").code() == 200);
+        .until(() ->
+            get("/api/v1/namespaces/" + namespace + "/serviceaccounts/default").code() == 200);
     return namespace;
   }
 

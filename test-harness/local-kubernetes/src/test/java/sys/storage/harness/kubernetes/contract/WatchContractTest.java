@@ -81,13 +81,8 @@ class WatchContractTest extends ContractTest {
   private void label(String name, String key, String value) {
     maps()
         .withName(name)
-        .edit(
-            m ->
-                new ConfigMapBuilder(m)
-                    .editMetadata()
-                    .addToLabels(key, value)
-                    .endMetadata()
-                    .build());
+        .edit(m ->
+            new ConfigMapBuilder(m).editMetadata().addToLabels(key, value).endMetadata().build());
   }
 
   private void delete(String name) {

@@ -34,7 +34,8 @@ final class Widgets {
    */
   static String named(String name, String spec) {
     return """
-        {"apiVersion":"%s/v1","kind":"Widget","metadata":{"name":"%s"},"spec":%s}"""
+    {"apiVersion":"%s/v1","kind":"Widget","metadata":{"name":"%s"},"spec":%s}\
+    """
         .formatted(GROUP, name, spec);
   }
 }

@@ -50,7 +50,8 @@ class LabelSelectorTest {
                 """
                 {"matchLabels":{"app":"web"},"matchExpressions":[
                   {"key":"example.org/tier","operator":"In","values":["b","a"]},
-                  {"key":"absent","operator":"DoesNotExist"}]}"""));
+                  {"key":"absent","operator":"DoesNotExist"}]}\
+                """));
     assertThat(selector.test(LABELS)).isTrue();
     assertThat(selector.text()).isEqualTo("app=web,example.org/tier in (a,b),!absent");
     assertThat(LabelSelector.parse(selector.text()).test(LABELS)).isTrue();

@@ -17,14 +17,13 @@ class RecordedStartTest {
     Path trace = directory.resolve("trace");
     var program = new ProcessBuilder("/bin/sh", "-c", "echo ran >" + trace);
     var begun = new ArrayList<Process>();
-    assertThatThrownBy(
-            () ->
-                RecordedStart.start(
-                    program,
-                    started -> {
-                      begun.add(started);
-                      throw new IOException("No space left on device");
-                    }))
+    assertThatThrownBy(() ->
+            RecordedStart.start(
+                program,
+                started -> {
+                  begun.add(started);
+                  throw new IOException("No space left on device");
+                }))
         .hasMessageContaining("No space left");
     begun.getFirst().waitFor();
     assertThat(trace).doesNotExist();

@@ -18,7 +18,8 @@ class CelRulesTest {
       {"s":{"type":"string"},"n":{"type":"integer"},"d":{"type":"number"},"b":{"type":"boolean"},
        "l":{"type":"array","items":{"type":"integer"}},
        "m":{"type":"object","additionalProperties":{"type":"string"}},
-       "a-b":{"type":"integer"},"namespace":{"type":"string"}}""";
+       "a-b":{"type":"integer"},"namespace":{"type":"string"}}\
+      """;
 
   private static CelRules rules(JsonNode rule) {
     ObjectNode schema = Json.object().put("type", "object");

@@ -12,7 +12,8 @@ class JsonPathTest {
       """
       {"spec":{"replicas":3,"list":[{"name":"a"},{"name":"b"}]},
        "metadata":{"annotations":{"example.org/x":"y"}},
-       "status":{"conditions":[{"type":"Ready","status":"True"},{"type":"Other","status":"False"}]}}""";
+       "status":{"conditions":[{"type":"Ready","status":"True"},{"type":"Other","status":"False"}]}}\
+      """;
 
   @ParameterizedTest
   @CsvSource(

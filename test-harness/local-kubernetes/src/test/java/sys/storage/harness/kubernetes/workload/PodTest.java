@@ -152,9 +152,8 @@ class PodTest {
           containers: [{name: main, image: "%s", args: ["true"]}]
         """
             .formatted(TestCluster.SHELL));
-    eventually(
-        () ->
-            cluster.pod("p").map(p -> p.getStatus().getPhase().equals("Succeeded")).orElse(false));
+    eventually(() ->
+        cluster.pod("p").map(p -> p.getStatus().getPhase().equals("Succeeded")).orElse(false));
   }
 
   @Test
@@ -198,12 +197,10 @@ class PodTest {
   @Test
   void theLastWordsOfAFailedContainerAreTold() {
     run("p", "echo no such disk; exit 3", "terminationMessagePolicy: FallbackToLogsOnError");
-    eventually(
-        () ->
-            hasStatus("p")
-                && status("p").getLastState().getTerminated() != null
-                && "no such disk\n"
-                    .equals(status("p").getLastState().getTerminated().getMessage()));
+    eventually(() ->
+        hasStatus("p")
+            && status("p").getLastState().getTerminated() != null
+            && "no such disk\n".equals(status("p").getLastState().getTerminated().getMessage()));
   }
 
   @Test
@@ -234,14 +231,13 @@ class PodTest {
   void aCallIntoAPodExplainsWhyItIsUnsupported() {
     run("p", "exec sleep 60", "");
     for (String subresource : new String[] {"exec", "attach", "portforward"}) {
-      assertThatThrownBy(
-              () ->
-                  cluster
-                      .client()
-                      .raw(
-                          "/api/v1/namespaces/" + cluster.namespace() + "/pods/p/" + subresource,
-                          "POST",
-                          ""))
+      assertThatThrownBy(() ->
+              cluster
+                  .client()
+                  .raw(
+                      "/api/v1/namespaces/" + cluster.namespace() + "/pods/p/" + subresource,
+                      "POST",
+                      ""))
           .isInstanceOfSatisfying(
               KubernetesClientException.class, e -> assertThat(e.getCode()).isEqualTo(501))
           .hasMessageContaining("reach them at their own address");
@@ -277,20 +273,19 @@ class PodTest {
         spec: {minAvailable: 1, selector: {matchLabels: {app: p}}}
         """);
     cluster.awaitReady("p");
-    eventually(
-        () ->
-            Optional.ofNullable(
-                    cluster
-                        .client()
-                        .policy()
-                        .v1()
-                        .podDisruptionBudget()
-                        .inNamespace(cluster.namespace())
-                        .withName("b")
-                        .require()
-                        .getStatus())
-                .map(s -> s.getCurrentHealthy() == 1 && s.getDisruptionsAllowed() == 0)
-                .orElse(false));
+    eventually(() ->
+        Optional.ofNullable(
+                cluster
+                    .client()
+                    .policy()
+                    .v1()
+                    .podDisruptionBudget()
+                    .inNamespace(cluster.namespace())
+                    .withName("b")
+                    .require()
+                    .getStatus())
+            .map(s -> s.getCurrentHealthy() == 1 && s.getDisruptionsAllowed() == 0)
+            .orElse(false));
     boolean evicted;
     try {
       evicted = cluster.client().pods().inNamespace(cluster.namespace()).withName("p").evict();

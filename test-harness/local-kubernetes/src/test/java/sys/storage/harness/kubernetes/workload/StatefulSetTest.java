@@ -79,11 +79,10 @@ class StatefulSetTest {
         .statefulSets()
         .inNamespace(cluster.namespace())
         .withName("web")
-        .edit(
-            s -> {
-              s.getSpec().getTemplate().getMetadata().getLabels().put("version", value);
-              return s;
-            });
+        .edit(s -> {
+          s.getSpec().getTemplate().getMetadata().getLabels().put("version", value);
+          return s;
+        });
   }
 
   private List<String> podNames() {
@@ -136,19 +135,17 @@ class StatefulSetTest {
     cluster.awaitReady("web-0");
     String uid = cluster.pod("web-0").orElseThrow().getMetadata().getUid();
     label("two");
-    eventually(
-        () -> {
-          var status = cluster.set("web").getStatus();
-          return !status.getUpdateRevision().equals(status.getCurrentRevision());
-        });
+    eventually(() -> {
+      var status = cluster.set("web").getStatus();
+      return !status.getUpdateRevision().equals(status.getCurrentRevision());
+    });
     assertThat(cluster.pod("web-0").orElseThrow().getMetadata().getUid()).isEqualTo(uid);
     cluster.client().pods().inNamespace(cluster.namespace()).withName("web-0").delete();
-    eventually(
-        () ->
-            cluster
-                .pod("web-0")
-                .map(p -> "two".equals(p.getMetadata().getLabels().get("version")))
-                .orElse(false));
+    eventually(() ->
+        cluster
+            .pod("web-0")
+            .map(p -> "two".equals(p.getMetadata().getLabels().get("version")))
+            .orElse(false));
   }
 
   @Test
@@ -157,13 +154,12 @@ class StatefulSetTest {
     cluster.awaitReady("web-0", "web-1");
     String former = cluster.set("web").getStatus().getCurrentRevision();
     label("two");
-    eventually(
-        () -> {
-          var status = cluster.set("web").getStatus();
-          return !status.getCurrentRevision().equals(former)
-              && status.getUpdateRevision().equals(status.getCurrentRevision())
-              && Integer.valueOf(2).equals(status.getUpdatedReplicas());
-        });
+    eventually(() -> {
+      var status = cluster.set("web").getStatus();
+      return !status.getCurrentRevision().equals(former)
+          && status.getUpdateRevision().equals(status.getCurrentRevision())
+          && Integer.valueOf(2).equals(status.getUpdatedReplicas());
+    });
     assertThat(cluster.pod("web-0").orElseThrow().getMetadata().getLabels())
         .containsEntry("version", "two");
   }
@@ -186,11 +182,10 @@ class StatefulSetTest {
     cluster.client().pods().inNamespace(cluster.namespace()).withName("web-0").delete();
     cluster.awaitReady("web-0");
     // Between the two claims there may be a moment without any.
-    eventually(
-        () ->
-            Optional.ofNullable(claim.get())
-                .filter(found -> !found.getMetadata().getUid().equals(uid))
-                .isPresent());
+    eventually(() ->
+        Optional.ofNullable(claim.get())
+            .filter(found -> !found.getMetadata().getUid().equals(uid))
+            .isPresent());
     eventually(() -> !Files.exists(directory));
   }
 

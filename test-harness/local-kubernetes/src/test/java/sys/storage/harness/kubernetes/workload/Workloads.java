@@ -71,10 +71,9 @@ final class Workloads implements AutoCloseable {
 
   boolean isReady(String name) {
     return pod(name)
-        .map(
-            p ->
-                p.getStatus().getConditions().stream()
-                    .anyMatch(c -> c.getType().equals("Ready") && c.getStatus().equals("True")))
+        .map(p ->
+            p.getStatus().getConditions().stream()
+                .anyMatch(c -> c.getType().equals("Ready") && c.getStatus().equals("True")))
         .orElse(false);
   }
 

@@ -84,14 +84,13 @@ public final class BranchCoverage {
       workers.add(
           Thread.ofPlatform()
               .name("coverage-" + i)
-              .start(
-                  () -> {
-                    for (long seed = next.getAndIncrement();
-                        seed < first + seeds;
-                        seed = next.getAndIncrement()) {
-                      run(loader, seed, failures);
-                    }
-                  }));
+              .start(() -> {
+                for (long seed = next.getAndIncrement();
+                    seed < first + seeds;
+                    seed = next.getAndIncrement()) {
+                  run(loader, seed, failures);
+                }
+              }));
     }
     for (Thread worker : workers) {
       worker.join();

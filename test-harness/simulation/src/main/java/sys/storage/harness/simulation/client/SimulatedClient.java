@@ -198,17 +198,16 @@ public final class SimulatedClient implements BackgroundClient {
   }
 
   private void arrive(Machine machine, Operation current, long asked) {
-    machine.serve(
-        member -> {
-          // A draw would change the replay of scenarios that do not set this option.
-          if (options.forwardFraction() > 0 && draws.chance(options.forwardFraction())) {
-            serve(member, current, Duration.ofNanos(options.timeoutNanos()), asked);
-          } else if (member.status().role() == Role.LEADER) {
-            serve(member, current, Duration.ZERO, asked);
-          } else {
-            refuse(member, asked);
-          }
-        });
+    machine.serve(member -> {
+      // A draw would change the replay of scenarios that do not set this option.
+      if (options.forwardFraction() > 0 && draws.chance(options.forwardFraction())) {
+        serve(member, current, Duration.ofNanos(options.timeoutNanos()), asked);
+      } else if (member.status().role() == Role.LEADER) {
+        serve(member, current, Duration.ZERO, asked);
+      } else {
+        refuse(member, asked);
+      }
+    });
   }
 
   private void serve(SimulatedMember member, Operation current, Duration leaderWait, long asked) {

@@ -63,9 +63,8 @@ public final class ToldHistory {
   /** Whether it is certain that no order of the operations explains what clients were told. */
   public boolean isViolated() {
     var all = new ArrayList<>(over);
-    open.forEach(
-        (write, called) ->
-            all.add(operation(all.size(), put(write), new Outcome.Info<>("unanswered"), called)));
+    open.forEach((write, called) ->
+        all.add(operation(all.size(), put(write), new Outcome.Info<>("unanswered"), called)));
     var checker =
         new Checker<>(KeyValue.startingWith(UNWRITTEN), CheckerOptions.standard().withWorkers(1));
     return checker.check(History.of(all)) instanceof Verdict.Violation;

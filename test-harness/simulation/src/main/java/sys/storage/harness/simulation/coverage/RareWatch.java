@@ -174,10 +174,9 @@ public final class RareWatch implements Probe {
     } else if (to == Role.CANDIDATE) {
       sawIf(
           events.stream()
-              .anyMatch(
-                  event ->
-                      event instanceof Event.Received(Message message)
-                          && message instanceof Message.TimeoutNow),
+              .anyMatch(event ->
+                  event instanceof Event.Received(Message message)
+                      && message instanceof Message.TimeoutNow),
           Rare.ELECTED_AFTER_TRANSFER);
     }
   }
@@ -220,11 +219,10 @@ public final class RareWatch implements Probe {
       saw(Rare.LEARNER_ADDED);
       sawIf(
           to.learners().stream()
-              .anyMatch(
-                  learner ->
-                      !from.learners().contains(learner)
-                          && to.voters().stream()
-                              .anyMatch(voter -> voter.name().equals(learner.name()))),
+              .anyMatch(learner ->
+                  !from.learners().contains(learner)
+                      && to.voters().stream()
+                          .anyMatch(voter -> voter.name().equals(learner.name()))),
           Rare.LEARNER_ADDED_IN_PLACE_OF_A_LOST_VOTER);
     } else {
       saw(Rare.LEARNER_REMOVED);

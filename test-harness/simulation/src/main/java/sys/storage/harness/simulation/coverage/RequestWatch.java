@@ -66,9 +66,8 @@ final class RequestWatch {
   private void transferRefused(List<Event> events, long id) {
     boolean atOnce =
         events.stream()
-            .anyMatch(
-                event ->
-                    event instanceof Event.TransferLeadership request && request.requestId() == id);
+            .anyMatch(event ->
+                event instanceof Event.TransferLeadership request && request.requestId() == id);
     rare.saw(atOnce ? Rare.TRANSFER_REFUSED : Rare.TRANSFER_GIVEN_UP);
   }
 

@@ -90,12 +90,10 @@ final class ForeignCalls {
    */
   private List<Step> changeAtNewLeader(boolean withLearners) {
     return scene.leader().stream()
-        .flatMap(
-            leader ->
-                Stream.concat(
-                    scene.names().apply(leader.id()).stream()
-                        .map(alone -> enterAlone(leader, alone)),
-                    changeVoters(leader, withLearners).stream()))
+        .flatMap(leader ->
+            Stream.concat(
+                scene.names().apply(leader.id()).stream().map(alone -> enterAlone(leader, alone)),
+                changeVoters(leader, withLearners).stream()))
         .toList();
   }
 

@@ -92,9 +92,8 @@ public final class StepTrap implements Probe {
           leads && effects.messages().stream().anyMatch(Message.TimeoutNow.class::isInstance);
       case VOTE_GRANTED ->
           effects.messages().stream()
-              .anyMatch(
-                  message ->
-                      message instanceof Message.VoteResponse(var _, boolean granted) && granted);
+              .anyMatch(message ->
+                  message instanceof Message.VoteResponse(var _, boolean granted) && granted);
       case SNAPSHOT_NEARLY_COMPLETE -> chunk(effects).filter(StepTrap::isLastButOne).isPresent();
       case SNAPSHOT_COMPLETE -> chunk(effects).filter(SnapshotChunkWrite::last).isPresent();
       case SNAPSHOT_INSTALLED ->

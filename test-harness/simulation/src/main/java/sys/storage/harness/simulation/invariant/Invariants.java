@@ -118,75 +118,68 @@ public final class Invariants implements Probe {
 
   @Override
   public void started(MemberId id, Restored found, List<Entry> log, CoreStatus status) {
-    findings.look(
-        () -> {
-          MemberHistory member = history.member(id);
-          var recovery = new Recovery(found, log);
-          if (all.contains(durability)) {
-            durability.recovered(
-                member, recovery); // before the history forgets what should be there
-          }
-          member.started(found, log, status);
-          all.forEach(invariant -> invariant.started(member));
-        });
+    findings.look(() -> {
+      MemberHistory member = history.member(id);
+      var recovery = new Recovery(found, log);
+      if (all.contains(durability)) {
+        durability.recovered(member, recovery); // before the history forgets what should be there
+      }
+      member.started(found, log, status);
+      all.forEach(invariant -> invariant.started(member));
+    });
   }
 
   @Override
   public void turned(
       MemberId id, List<Event> events, CoreStatus before, CoreStatus after, Effects effects) {
-    findings.look(
-        () -> {
-          MemberHistory member = history.member(id);
-          var turn = new Turn(member, events, before, after, effects);
-          kept.beforeTruncation(turn); // before the history drops the truncated entries
-          member.turned(after, effects.notices(), effects.persist());
-          for (Invariant invariant : ofTurns) {
-            invariant.turned(turn);
-          }
-          for (Message message : effects.messages()) {
-            for (Invariant invariant : ofMessages) {
-              invariant.sent(member, message);
-            }
-          }
-        });
+    findings.look(() -> {
+      MemberHistory member = history.member(id);
+      var turn = new Turn(member, events, before, after, effects);
+      kept.beforeTruncation(turn); // before the history drops the truncated entries
+      member.turned(after, effects.notices(), effects.persist());
+      for (Invariant invariant : ofTurns) {
+        invariant.turned(turn);
+      }
+      for (Message message : effects.messages()) {
+        for (Invariant invariant : ofMessages) {
+          invariant.sent(member, message);
+        }
+      }
+    });
   }
 
   @Override
   public void written(MemberId id, List<PersistBatch> batches, List<Long> refusedSnapshots) {
-    findings.look(
-        () -> {
-          MemberHistory member = history.member(id);
-          member.written(batches, refusedSnapshots);
-          all.forEach(invariant -> invariant.written(member, batches));
-        });
+    findings.look(() -> {
+      MemberHistory member = history.member(id);
+      member.written(batches, refusedSnapshots);
+      all.forEach(invariant -> invariant.written(member, batches));
+    });
   }
 
   @Override
   public void ended(MemberId id, List<PersistBatch> unconfirmed) {
-    findings.look(
-        () -> {
-          history.member(id).ended(unconfirmed);
-        });
+    findings.look(() -> {
+      history.member(id).ended(unconfirmed);
+    });
   }
 
   @Override
   public void applied(MemberId id, Entry entry, byte[] reply, long stateHash) {
-    findings.look(
-        () -> {
-          MemberHistory member = history.member(id);
-          for (Invariant invariant : all) {
-            invariant.applied(member, entry, reply, stateHash);
-          }
-        });
+    findings.look(() -> {
+      MemberHistory member = history.member(id);
+      for (Invariant invariant : all) {
+        invariant.applied(member, entry, reply, stateHash);
+      }
+    });
   }
 
   @Override
   public void restored(MemberId id, SnapshotMetadata snapshot, long stateHash) {
-    findings.look(
-        () -> {
-          MemberHistory member = history.member(id);
-          all.forEach(invariant -> invariant.restored(member, snapshot, stateHash));
-        });
+    findings.look(() -> {
+      MemberHistory member = history.member(id);
+      all.forEach(invariant -> invariant.restored(member, snapshot, stateHash));
+    });
   }
 
   @Override
@@ -196,11 +189,10 @@ public final class Invariants implements Probe {
 
   @Override
   public void saved(MemberId id, SnapshotMetadata snapshot) {
-    findings.look(
-        () -> {
-          MemberHistory member = history.member(id);
-          all.forEach(invariant -> invariant.saved(member, snapshot));
-        });
+    findings.look(() -> {
+      MemberHistory member = history.member(id);
+      all.forEach(invariant -> invariant.saved(member, snapshot));
+    });
   }
 
   @Override

@@ -114,11 +114,10 @@ public final class MemberHistory {
       batch
           .snapshotChunk()
           .filter(chunk -> chunk.last() && !refusedSnapshots.contains(chunk.snapshot().index()))
-          .ifPresent(
-              chunk -> {
-                incoming = Optional.of(chunk.snapshot());
-                disk.resetTo(chunk.snapshot());
-              });
+          .ifPresent(chunk -> {
+            incoming = Optional.of(chunk.snapshot());
+            disk.resetTo(chunk.snapshot());
+          });
       change(disk, batch);
       batch.hardState().ifPresent(state -> hardState = state);
       retired |= batch.removed().isPresent();

@@ -41,12 +41,10 @@ final class OperatorsAreFenced extends Invariant {
   private void requireRefused(Turn turn, long requestId, long epoch) {
     boolean refused =
         turn.effects().replies().stream()
-            .anyMatch(
-                reply ->
-                    reply instanceof Reply.Refused(long id, Refusal why)
-                        && id == requestId
-                        && (why instanceof Refusal.StaleOperator
-                            || why instanceof Refusal.NotLeader));
+            .anyMatch(reply ->
+                reply instanceof Reply.Refused(long id, Refusal why)
+                    && id == requestId
+                    && (why instanceof Refusal.StaleOperator || why instanceof Refusal.NotLeader));
     require(
         refused,
         turn.member(),
@@ -67,12 +65,11 @@ final class OperatorsAreFenced extends Invariant {
         before.operatorEpoch());
     OptionalLong expected =
         turn.events().stream()
-            .mapMultiToLong(
-                (event, index) -> {
-                  if (event instanceof Event.ChangeMembership request) {
-                    index.accept(request.expectedConfigurationIndex());
-                  }
-                })
+            .mapMultiToLong((event, index) -> {
+              if (event instanceof Event.ChangeMembership request) {
+                index.accept(request.expectedConfigurationIndex());
+              }
+            })
             .filter(index -> index == before.index())
             .findFirst();
     require(

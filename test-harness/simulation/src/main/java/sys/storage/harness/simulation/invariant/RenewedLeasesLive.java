@@ -135,11 +135,10 @@ public final class RenewedLeasesLive extends Invariant {
   private void expires(MemberId leader, long term, long id) {
     List<String> neglectedAt =
         waiting.stream()
-            .filter(
-                renewal ->
-                    renewal.member.equals(leader)
-                        ? waitsAtLeader(renewal, term, id)
-                        : waitsAtHealthyFollower(renewal, term, id))
+            .filter(renewal ->
+                renewal.member.equals(leader)
+                    ? waitsAtLeader(renewal, term, id)
+                    : waitsAtHealthyFollower(renewal, term, id))
             .map(renewal -> renewal.member.name())
             .toList();
     require(

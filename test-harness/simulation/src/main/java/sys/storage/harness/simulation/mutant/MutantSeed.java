@@ -36,10 +36,9 @@ public final class MutantSeed implements BiFunction<String, Long, Map<String, St
       case WATCHES -> play(() -> new WatchRun(seed).run());
       case ETCD_MOVES -> play(() -> new EtcdMoveRun(seed).run());
       case STANDBYS ->
-          play(
-              () -> {
-                var _ = new StandbyRun(seed).run();
-              });
+          play(() -> {
+            var _ = new StandbyRun(seed).run();
+          });
     };
   }
 

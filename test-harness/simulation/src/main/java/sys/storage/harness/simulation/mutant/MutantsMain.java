@@ -83,12 +83,9 @@ public final class MutantsMain implements Callable<Integer> {
     try (var workers = Executors.newFixedThreadPool(threads)) {
       List<Future<MutantOutcome>> running =
           mutants.stream()
-              .map(
-                  mutant ->
-                      workers.submit(
-                          () ->
-                              new MutantRun(mutant)
-                                  .run(seeds, earlier.getOrDefault(mutant.name(), 1L))))
+              .map(mutant ->
+                  workers.submit(() ->
+                      new MutantRun(mutant).run(seeds, earlier.getOrDefault(mutant.name(), 1L))))
               .toList();
       var fates = new ArrayList<MutantOutcome>();
       for (Future<MutantOutcome> future : running) {

@@ -47,12 +47,11 @@ final class SimulatedLink implements LeaderAccess.Link {
 
   /** Starts the handshake, which takes a round trip. */
   void open(UUID clusterId) {
-    send(
-        () ->
-            surroundings
-                .process(peer)
-                .ifPresentOrElse(
-                    process -> process.life().now(() -> accept(process, clusterId)), this::reset));
+    send(() ->
+        surroundings
+            .process(peer)
+            .ifPresentOrElse(
+                process -> process.life().now(() -> accept(process, clusterId)), this::reset));
     life.after(HANDSHAKE_NANOS, () -> broken |= accepted.isEmpty());
   }
 

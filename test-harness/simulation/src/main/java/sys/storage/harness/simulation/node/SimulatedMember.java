@@ -54,13 +54,12 @@ public final class SimulatedMember {
     var _ =
         member
             .propose(payload)
-            .thenAccept(
-                result -> {
-                  if (result instanceof ProposalResult.Superseded(long index)) {
-                    onlooker.superseded(index);
-                  }
-                  answer.accept(result);
-                });
+            .thenAccept(result -> {
+              if (result instanceof ProposalResult.Superseded(long index)) {
+                onlooker.superseded(index);
+              }
+              answer.accept(result);
+            });
   }
 
   /** Waits until {@link #state} may be read. */

@@ -86,12 +86,11 @@ public final class SimulatedStore {
 
   private CompletableFuture<CommandResult> readAfter(
       CompletableFuture<ReadResult> barrier, int key) {
-    return barrier.thenApply(
-        result ->
-            result instanceof RetryableRefusal refusal
-                ? refusal
-                : new CommandResult.Executed(
-                    0, new Reading(state.read(key), state.appliedIndex()).encode()));
+    return barrier.thenApply(result ->
+        result instanceof RetryableRefusal refusal
+            ? refusal
+            : new CommandResult.Executed(
+                0, new Reading(state.read(key), state.appliedIndex()).encode()));
   }
 
   /**
@@ -179,12 +178,11 @@ public final class SimulatedStore {
     var _ =
         result
             .thenAccept(answer)
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure != null) {
-                    life.after(0, () -> rethrow(failure));
-                  }
-                });
+            .whenComplete((_, failure) -> {
+              if (failure != null) {
+                life.after(0, () -> rethrow(failure));
+              }
+            });
   }
 
   private static void rethrow(Throwable failure) {

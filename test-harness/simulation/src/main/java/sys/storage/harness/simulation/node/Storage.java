@@ -153,15 +153,14 @@ public final class Storage {
   }
 
   private void arm() {
-    disk.setFault(
-        call -> {
-          if (failing && call.name().equals("sync")) {
-            throw new IOException("fsync of %s failed".formatted(call.path()));
-          }
-          if (full && WRITING.contains(call.name())) {
-            throw new IOException("no space left on device for %s".formatted(call.path()));
-          }
-        });
+    disk.setFault(call -> {
+      if (failing && call.name().equals("sync")) {
+        throw new IOException("fsync of %s failed".formatted(call.path()));
+      }
+      if (full && WRITING.contains(call.name())) {
+        throw new IOException("no space left on device for %s".formatted(call.path()));
+      }
+    });
     disk.forgetCalls();
   }
 
@@ -175,12 +174,11 @@ public final class Storage {
         case EVERYTHING -> Integer.MAX_VALUE;
       }
     };
-    disk.setFault(
-        _ -> {
-          if (callsLeft[0]-- <= 0) {
-            throw new MemoryDisk.Crash();
-          }
-        });
+    disk.setFault(_ -> {
+      if (callsLeft[0]-- <= 0) {
+        throw new MemoryDisk.Crash();
+      }
+    });
     try {
       work.run();
     } catch (IOException | RuntimeException stopped) {

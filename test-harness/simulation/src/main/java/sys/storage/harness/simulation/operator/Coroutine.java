@@ -28,19 +28,18 @@ final class Coroutine {
   static Coroutine start(Consumer<Coroutine> body) {
     var coroutine = new Coroutine();
     Thread.ofVirtual()
-        .start(
-            () -> {
-              coroutine.mayRun.acquireUninterruptibly();
-              try {
-                body.accept(coroutine);
-              } catch (Killed expected) {
-                // A killed process loses all its state, so there is nothing to clean up.
-              } catch (RuntimeException | Error thrown) {
-                coroutine.failure = Optional.of(thrown);
-              }
-              coroutine.finished = true;
-              coroutine.hasYielded.release();
-            });
+        .start(() -> {
+          coroutine.mayRun.acquireUninterruptibly();
+          try {
+            body.accept(coroutine);
+          } catch (Killed expected) {
+            // A killed process loses all its state, so there is nothing to clean up.
+          } catch (RuntimeException | Error thrown) {
+            coroutine.failure = Optional.of(thrown);
+          }
+          coroutine.finished = true;
+          coroutine.hasYielded.release();
+        });
     coroutine.run();
     return coroutine;
   }
@@ -52,13 +51,12 @@ final class Coroutine {
    */
   <T> T await(Consumer<Consumer<T>> asked) {
     var value = new Value<T>();
-    asked.accept(
-        came -> {
-          if (value.content.isEmpty() && !finished) {
-            value.content = Optional.of(came);
-            run();
-          }
-        });
+    asked.accept(came -> {
+      if (value.content.isEmpty() && !finished) {
+        value.content = Optional.of(came);
+        run();
+      }
+    });
     hasYielded.release();
     mayRun.acquireUninterruptibly();
     if (killed) {
@@ -70,10 +68,9 @@ final class Coroutine {
   private void run() {
     mayRun.release();
     hasYielded.acquireUninterruptibly();
-    failure.ifPresent(
-        thrown -> {
-          throw new IllegalStateException("a coroutine failed", thrown);
-        });
+    failure.ifPresent(thrown -> {
+      throw new IllegalStateException("a coroutine failed", thrown);
+    });
   }
 
   boolean isFinished() {

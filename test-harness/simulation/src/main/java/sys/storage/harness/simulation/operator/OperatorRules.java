@@ -45,11 +45,10 @@ final class OperatorRules {
     member
         .apply(ordinal)
         .filter(inUse::isNamed)
-        .ifPresent(
-            used -> {
-              throw new Violation(
-                  "OperatorKeepsMembers", "%s, and %s is a member".formatted(what, used));
-            });
+        .ifPresent(used -> {
+          throw new Violation(
+              "OperatorKeepsMembers", "%s, and %s is a member".formatted(what, used));
+        });
   }
 
   /**
@@ -62,15 +61,14 @@ final class OperatorRules {
   void restartsOneByOne(String operator, int ordinal, boolean late) {
     forgetWhoIsBack();
     restarting.remove(ordinal);
-    restarting.forEach(
-        (earlier, by) -> {
-          if (!late && serves.test(ordinal) && isVoter(earlier) && by.equals(operator)) {
-            throw new Violation(
-                "RestartsOneByOne",
-                "%s is restarted while %s, which was restarted before, is not back"
-                    .formatted(names.pod(ordinal), names.pod(earlier)));
-          }
-        });
+    restarting.forEach((earlier, by) -> {
+      if (!late && serves.test(ordinal) && isVoter(earlier) && by.equals(operator)) {
+        throw new Violation(
+            "RestartsOneByOne",
+            "%s is restarted while %s, which was restarted before, is not back"
+                .formatted(names.pod(ordinal), names.pod(earlier)));
+      }
+    });
     restarting.put(ordinal, operator);
   }
 

@@ -39,16 +39,15 @@ final class RemoteNode implements AdminApi {
    * @param name the name of the call in the admin API
    */
   private <T> Answer<T> call(String name, BiConsumer<SimulatedProcess, Consumer<Answer<T>>> call) {
-    return coroutine.await(
-        done -> {
-          if (operator.endsIn(new LastCall(name, false))) {
-            return;
-          }
-          send(call, answer -> receive(name, answer, done));
-          cluster
-              .timeline()
-              .after(TIMEOUT_NANOS, () -> done.accept(new Answer.Unreachable<>("no answer")));
-        });
+    return coroutine.await(done -> {
+      if (operator.endsIn(new LastCall(name, false))) {
+        return;
+      }
+      send(call, answer -> receive(name, answer, done));
+      cluster
+          .timeline()
+          .after(TIMEOUT_NANOS, () -> done.accept(new Answer.Unreachable<>("no answer")));
+    });
   }
 
   private <T> void send(
@@ -90,12 +89,11 @@ final class RemoteNode implements AdminApi {
     try {
       var _ =
           call.get()
-              .whenComplete(
-                  (found, failure) ->
-                      answer.accept(
-                          failure == null
-                              ? new Answer.Ok<>(result.apply(found))
-                              : new Answer.Refused<>(AdminErrorMapper.problem(failure).problem())));
+              .whenComplete((found, failure) ->
+                  answer.accept(
+                      failure == null
+                          ? new Answer.Ok<>(result.apply(found))
+                          : new Answer.Refused<>(AdminErrorMapper.problem(failure).problem())));
     } catch (ProblemException refusal) {
       answer.accept(new Answer.Refused<>(refusal.problem()));
     }

@@ -46,33 +46,29 @@ final class RemoteWrites implements KubernetesWrites {
   private <T> T call(Supplier<T> call) {
     var givenUp = new AtomicBoolean();
     Result<T> result =
-        coroutine.await(
-            done -> {
-              cluster
-                  .network()
-                  .carry(
-                      operator,
-                      SimulatedKubernetes.API_SERVER,
-                      () -> {
-                        boolean late = givenUp.get() || coroutine.isOver();
-                        Result<T> answer = carryOut(() -> kubernetes.serve(call, late));
-                        cluster
-                            .network()
-                            .carry(
-                                SimulatedKubernetes.API_SERVER,
-                                operator,
-                                () -> done.accept(answer));
-                      });
-              cluster
-                  .timeline()
-                  .after(
-                      TIMEOUT_NANOS,
-                      () -> {
-                        givenUp.set(true);
-                        done.accept(
-                            new Result.Failed<>(new KubernetesClientException("connection reset")));
-                      });
-            });
+        coroutine.await(done -> {
+          cluster
+              .network()
+              .carry(
+                  operator,
+                  SimulatedKubernetes.API_SERVER,
+                  () -> {
+                    boolean late = givenUp.get() || coroutine.isOver();
+                    Result<T> answer = carryOut(() -> kubernetes.serve(call, late));
+                    cluster
+                        .network()
+                        .carry(SimulatedKubernetes.API_SERVER, operator, () -> done.accept(answer));
+                  });
+          cluster
+              .timeline()
+              .after(
+                  TIMEOUT_NANOS,
+                  () -> {
+                    givenUp.set(true);
+                    done.accept(
+                        new Result.Failed<>(new KubernetesClientException("connection reset")));
+                  });
+        });
     return switch (result) {
       case Result.Done<T>(T value) -> value;
       case Result.Failed<T>(KubernetesClientException failure) -> throw failure;
@@ -89,11 +85,10 @@ final class RemoteWrites implements KubernetesWrites {
 
   private void write(Runnable write) {
     var _ =
-        call(
-            () -> {
-              write.run();
-              return Optional.of(true);
-            });
+        call(() -> {
+          write.run();
+          return Optional.of(true);
+        });
   }
 
   RaftCluster read() {

@@ -79,24 +79,23 @@ final class SimulatedClaims {
    */
   SortedMap<Integer, ObservedClaim> observed(IntPredicate hasPod) {
     var observed = new TreeMap<Integer, ObservedClaim>();
-    byOrdinal.forEach(
-        (ordinal, claim) ->
-            observed.put(
+    byOrdinal.forEach((ordinal, claim) ->
+        observed.put(
+            ordinal,
+            new ObservedClaim(
+                names.claim(ordinal),
                 ordinal,
-                new ObservedClaim(
-                    names.claim(ordinal),
-                    ordinal,
-                    claim.uid,
-                    "1",
-                    claim.terminating,
-                    false,
-                    BYTES,
-                    false,
-                    true,
-                    true,
-                    claim.terminating && hasPod.test(ordinal),
-                    false,
-                    false)));
+                claim.uid,
+                "1",
+                claim.terminating,
+                false,
+                BYTES,
+                false,
+                true,
+                true,
+                claim.terminating && hasPod.test(ordinal),
+                false,
+                false)));
     return observed;
   }
 }

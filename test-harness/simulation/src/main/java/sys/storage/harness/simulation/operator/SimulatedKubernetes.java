@@ -333,12 +333,11 @@ public final class SimulatedKubernetes {
     readers.lose(pod);
     names
         .ordinal(pod)
-        .ifPresent(
-            ordinal -> {
-              pods.remove(ordinal);
-              loseVolume(ordinal);
-              changed();
-            });
+        .ifPresent(ordinal -> {
+          pods.remove(ordinal);
+          loseVolume(ordinal);
+          changed();
+        });
   }
 
   private void loseVolume(int ordinal) {
@@ -384,16 +383,15 @@ public final class SimulatedKubernetes {
   /** The current pods, bypassing the cache. */
   SortedMap<Integer, ObservedPod> pods() {
     var observedPods = new TreeMap<Integer, ObservedPod>();
-    pods.forEach(
-        (ordinal, pod) ->
-            observedPods.put(
+    pods.forEach((ordinal, pod) ->
+        observedPods.put(
+            ordinal,
+            RunningPod.of(
+                names.pod(ordinal),
                 ordinal,
-                RunningPod.of(
-                    names.pod(ordinal),
-                    ordinal,
-                    pod.uid,
-                    machine(ordinal).isReady() ? Readiness.STEADY : Readiness.LOST,
-                    pod.template != template)));
+                pod.uid,
+                machine(ordinal).isReady() ? Readiness.STEADY : Readiness.LOST,
+                pod.template != template)));
     return observedPods;
   }
 }

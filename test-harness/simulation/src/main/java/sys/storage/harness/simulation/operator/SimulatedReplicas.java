@@ -64,22 +64,20 @@ final class SimulatedReplicas {
   void started(MemberId member) {
     names
         .readOrdinal(member.name())
-        .ifPresent(
-            ordinal ->
-                pods.computeIfPresent(ordinal, (_, pod) -> new Pod(pod.uid, Optional.of(member))));
+        .ifPresent(ordinal ->
+            pods.computeIfPresent(ordinal, (_, pod) -> new Pod(pod.uid, Optional.of(member))));
   }
 
   /** Deletes the pod if it still has this UID. */
   void delete(String name, String uid) {
     names
         .readOrdinal(name)
-        .ifPresent(
-            ordinal -> {
-              Pod pod = pods.get(ordinal);
-              if (pod != null && pod.uid.equals(uid)) {
-                remove(ordinal);
-              }
-            });
+        .ifPresent(ordinal -> {
+          Pod pod = pods.get(ordinal);
+          if (pod != null && pod.uid.equals(uid)) {
+            remove(ordinal);
+          }
+        });
   }
 
   /** Simulates the loss of the pod's Kubernetes node, which removes the pod and its volume. */
@@ -103,10 +101,9 @@ final class SimulatedReplicas {
 
   SortedMap<Integer, ObservedPod> observed() {
     var observed = new TreeMap<Integer, ObservedPod>();
-    pods.forEach(
-        (ordinal, pod) ->
-            observed.put(
-                ordinal, RunningPod.of(name(ordinal), ordinal, pod.uid, Readiness.STEADY, false)));
+    pods.forEach((ordinal, pod) ->
+        observed.put(
+            ordinal, RunningPod.of(name(ordinal), ordinal, pod.uid, Readiness.STEADY, false)));
     return observed;
   }
 }

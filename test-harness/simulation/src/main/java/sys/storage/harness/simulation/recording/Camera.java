@@ -158,10 +158,9 @@ public final class Camera {
     long term = leader.status().term();
     return here.stream()
         .filter(it -> it.status().term() == term)
-        .filter(
-            it ->
-                it.status().leader().or(() -> logs.vote(it.id(), term)).stream()
-                    .anyMatch(leader.id()::equals))
+        .filter(it ->
+            it.status().leader().or(() -> logs.vote(it.id(), term)).stream()
+                .anyMatch(leader.id()::equals))
         .filter(it -> connects(network, leader.id().name(), it.id().name()))
         .map(SimulatedMember::id)
         .toList();

@@ -34,12 +34,11 @@ public record Setting(
 
   public Setting {
     var ordered = new EnumMap<Option, Double>(Option.class);
-    options.forEach(
-        (option, value) -> {
-          if (value != option.byDefault()) {
-            ordered.put(option, value);
-          }
-        });
+    options.forEach((option, value) -> {
+      if (value != option.byDefault()) {
+        ordered.put(option, value);
+      }
+    });
     options = Collections.unmodifiableMap(ordered);
   }
 

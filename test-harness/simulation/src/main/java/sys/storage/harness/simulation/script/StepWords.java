@@ -24,11 +24,10 @@ final class StepWords {
         .or(() -> NetworkWords.read(verb, line))
         .or(() -> RequestWords.read(verb, line))
         .or(() -> OperatorWords.read(verb, line))
-        .orElseThrow(
-            () ->
-                line.before(
-                    "a step (test-harness/simulation/README.md lists them), or a client and 'writes', 'reads' or"
-                        + " 'retries'"));
+        .orElseThrow(() ->
+            line.before(
+                "a step (test-harness/simulation/README.md lists them), or a client and 'writes', 'reads' or"
+                    + " 'retries'"));
   }
 
   private static Optional<Step> flow(String verb, Line line) {

@@ -96,9 +96,8 @@ final class BackupJudge {
     List<String> left =
         files.stream()
             .filter(it -> it.startsWith(folder + "/"))
-            .filter(
-                it ->
-                    it.endsWith(".unfinished") || !files.contains(it.replace(".snapshot", ".json")))
+            .filter(it ->
+                it.endsWith(".unfinished") || !files.contains(it.replace(".snapshot", ".json")))
             .toList();
     world.require(left.isEmpty(), "UnfinishedBackupsAreDeleted", left::toString);
   }

@@ -274,10 +274,9 @@ final class Backups implements AutoCloseable {
 
   private boolean endsAfterItsBackup(RestoreReport report) {
     return judge.backups().stream()
-        .anyMatch(
-            backup ->
-                backup.name().equals(report.backup())
-                    && backup.taken().isBefore(Instant.parse(report.time())));
+        .anyMatch(backup ->
+            backup.name().equals(report.backup())
+                && backup.taken().isBefore(Instant.parse(report.time())));
   }
 
   /** Returns empty if the restore is refused. */

@@ -96,10 +96,9 @@ class EtcdCalls implements EtcdClient {
 
   @Override
   public MemberStatus status() throws IOException {
-    return ask(
-        () ->
-            new MemberStatus(
-                1, etcd.release, EtcdRelease.UNKNOWN, OptionalLong.of(etcd.roomBytes), false));
+    return ask(() ->
+        new MemberStatus(
+            1, etcd.release, EtcdRelease.UNKNOWN, OptionalLong.of(etcd.roomBytes), false));
   }
 
   @Override
@@ -166,12 +165,11 @@ class EtcdCalls implements EtcdClient {
 
   @Override
   public List<Lease> leases(Collection<Long> ids) throws IOException {
-    return ask(
-        () ->
-            etcd.leases.entrySet().stream()
-                .filter(it -> ids.contains(it.getKey()))
-                .map(it -> new Lease(it.getKey(), it.getValue(), 1))
-                .toList());
+    return ask(() ->
+        etcd.leases.entrySet().stream()
+            .filter(it -> ids.contains(it.getKey()))
+            .map(it -> new Lease(it.getKey(), it.getValue(), 1))
+            .toList());
   }
 
   @Override
@@ -188,16 +186,10 @@ class EtcdCalls implements EtcdClient {
 
   @Override
   public List<AlarmMember> alarms() throws IOException {
-    return ask(
-        () ->
-            etcd.alarms.stream()
-                .map(
-                    id ->
-                        AlarmMember.newBuilder()
-                            .setAlarm(AlarmType.CORRUPT)
-                            .setMemberID(id)
-                            .build())
-                .toList());
+    return ask(() ->
+        etcd.alarms.stream()
+            .map(id -> AlarmMember.newBuilder().setAlarm(AlarmType.CORRUPT).setMemberID(id).build())
+            .toList());
   }
 
   @Override
@@ -225,12 +217,11 @@ class EtcdCalls implements EtcdClient {
         memberId != EtcdMoveRun.FOREIGN_ALARM,
         "ForeignAlarmsStay",
         () -> "a member disarms an alarm that etcd has raised");
-    change(
-        () -> {
-          if (etcd.alarms.remove(memberId)) {
-            cluster.checkThatEtcdIsStopped();
-          }
-        });
+    change(() -> {
+      if (etcd.alarms.remove(memberId)) {
+        cluster.checkThatEtcdIsStopped();
+      }
+    });
   }
 
   @Override

@@ -34,10 +34,9 @@ record KeptWrites(Diverged range, long compactedRevision, List<ChangeEvent> chan
     }
     Version compacted = newest.at(compactedRevision);
     return write.changes().stream()
-        .filter(
-            change ->
-                revision > compactedRevision
-                    || (change instanceof ChangeEvent.Written put && compacted.has(put.keyValue())))
+        .filter(change ->
+            revision > compactedRevision
+                || (change instanceof ChangeEvent.Written put && compacted.has(put.keyValue())))
         .allMatch(changes::contains);
   }
 }

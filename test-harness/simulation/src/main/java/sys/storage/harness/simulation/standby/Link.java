@@ -141,17 +141,16 @@ final class Link implements PrimaryClient {
 
   @Override
   public Snapshot snapshot() throws IOException, InterruptedException {
-    return call(
-        (_, member) -> {
-          var _ = confirm(member);
-          Replica.Backup taken = member.takeSnapshot();
-          return new Snapshot(
-              taken.metadata().index(),
-              taken.metadata().logTimeMillis(),
-              member.state().memoryBytes(),
-              taken.body().length,
-              new Parts(withoutSecret(taken.body())));
-        });
+    return call((_, member) -> {
+      var _ = confirm(member);
+      Replica.Backup taken = member.takeSnapshot();
+      return new Snapshot(
+          taken.metadata().index(),
+          taken.metadata().logTimeMillis(),
+          member.state().memoryBytes(),
+          taken.body().length,
+          new Parts(withoutSecret(taken.body())));
+    });
   }
 
   /** Does to a body what {@link ExportedSnapshot} does to a file. */
@@ -166,14 +165,13 @@ final class Link implements PrimaryClient {
   public boolean handOver(StandbyCommand.HandOver request)
       throws IOException, InterruptedException {
     askedToHandOver = true;
-    return call(
-        (cluster, member) -> {
-          boolean stopped = Fencing.handOver(member, request);
-          if (stopped) {
-            cluster.judge().handedOver(request, member.state().lineage());
-          }
-          return stopped;
-        });
+    return call((cluster, member) -> {
+      boolean stopped = Fencing.handOver(member, request);
+      if (stopped) {
+        cluster.judge().handedOver(request, member.state().lineage());
+      }
+      return stopped;
+    });
   }
 
   /** Gives fewer bytes than were asked for, so that even a small snapshot has several parts. */

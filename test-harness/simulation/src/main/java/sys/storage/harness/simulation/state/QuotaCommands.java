@@ -97,15 +97,11 @@ final class QuotaCommands {
           case 1, 2 -> key();
           default -> "";
         };
-    effects.add(
-        keys ->
-            keys.tailMap(from)
-                .keySet()
-                .removeIf(
-                    it ->
-                        end.isEmpty()
-                            ? it.equals(from)
-                            : end.equals("\0") || it.compareTo(end) < 0));
+    effects.add(keys ->
+        keys.tailMap(from)
+            .keySet()
+            .removeIf(
+                it -> end.isEmpty() ? it.equals(from) : end.equals("\0") || it.compareTo(end) < 0));
     return DeleteRangeRequest.newBuilder()
         .setKey(ByteString.copyFromUtf8(from))
         .setRangeEnd(ByteString.copyFromUtf8(end))
@@ -126,14 +122,13 @@ final class QuotaCommands {
 
   private List<RequestOp> branch(List<Consumer<NavigableMap<String, Integer>>> effects) {
     return IntStream.range(0, draws.below(4))
-        .mapToObj(
-            _ ->
-                switch (draws.below(10)) {
-                  case 0 -> RequestOp.newBuilder().setRequestTxn(transaction(effects)).build();
-                  case 1, 2, 3, 4 ->
-                      RequestOp.newBuilder().setRequestDeleteRange(deletion(effects)).build();
-                  default -> RequestOp.newBuilder().setRequestPut(put(effects)).build();
-                })
+        .mapToObj(_ ->
+            switch (draws.below(10)) {
+              case 0 -> RequestOp.newBuilder().setRequestTxn(transaction(effects)).build();
+              case 1, 2, 3, 4 ->
+                  RequestOp.newBuilder().setRequestDeleteRange(deletion(effects)).build();
+              default -> RequestOp.newBuilder().setRequestPut(put(effects)).build();
+            })
         .toList();
   }
 

@@ -185,12 +185,11 @@ final class QuotaRun {
   private void checkCounters(Replica replica) {
     Map<String, Integer> keys = scan(replica);
     var expected = new ArrayList<QuotaStatus>();
-    limits.forEach(
-        (prefix, limit) -> {
-          Amount used = sum(keys, prefix);
-          expected.add(
-              new QuotaStatus(prefix, used.keys(), limit.keys(), used.bytes(), limit.bytes(), ""));
-        });
+    limits.forEach((prefix, limit) -> {
+      Amount used = sum(keys, prefix);
+      expected.add(
+          new QuotaStatus(prefix, used.keys(), limit.keys(), used.bytes(), limit.bytes(), ""));
+    });
     List<QuotaStatus> counted =
         replica.state().quotas().counters().map(Quotas.Counter::status).toList();
     require(

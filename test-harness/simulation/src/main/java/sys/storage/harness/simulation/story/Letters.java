@@ -33,14 +33,13 @@ final class Letters {
   List<LostMessage> lost() {
     return sent.stream()
         .filter(letter -> !readAt.containsKey(letter.message))
-        .map(
-            letter ->
-                new LostMessage(
-                    letter.sentNanos,
-                    new Traffic(
-                        MessageKind.of(letter.message),
-                        letter.message.envelope().from().name(),
-                        letter.message.envelope().to().name())))
+        .map(letter ->
+            new LostMessage(
+                letter.sentNanos,
+                new Traffic(
+                    MessageKind.of(letter.message),
+                    letter.message.envelope().from().name(),
+                    letter.message.envelope().to().name())))
         .toList();
   }
 

@@ -219,13 +219,12 @@ public final class Storyteller implements Probe, ClientWatch, Audience.Stage {
   @Override
   public void answered(String client, String answer) {
     Optional.ofNullable(operations.remove(client))
-        .ifPresent(
-            it ->
-                tell(
-                    new Happening.Operated(
-                        it.atNanos(),
-                        client,
-                        it.text(),
-                        new Happening.Ending.Answered(now(), answer))));
+        .ifPresent(it ->
+            tell(
+                new Happening.Operated(
+                    it.atNanos(),
+                    client,
+                    it.text(),
+                    new Happening.Ending.Answered(now(), answer))));
   }
 }

@@ -104,29 +104,27 @@ public final class WatchJudge {
     private Optional<Breach> gap(long upTo, Guarantee guarantee) {
       return writes
           .first(watch.keys(), complete + 1, upTo)
-          .flatMap(
-              missing ->
-                  comesLater(missing)
-                      ? breach(
-                          Guarantee.ORDERED,
-                          "shows revision %d later than a revision after it",
-                          missing)
-                      : breach(
-                          guarantee,
-                          "was complete up to revision %d, tells of %d, and leaves out %d (%s)",
-                          complete,
-                          upTo,
-                          missing,
-                          writes.of(watch.keys(), missing)));
+          .flatMap(missing ->
+              comesLater(missing)
+                  ? breach(
+                      Guarantee.ORDERED,
+                      "shows revision %d later than a revision after it",
+                      missing)
+                  : breach(
+                      guarantee,
+                      "was complete up to revision %d, tells of %d, and leaves out %d (%s)",
+                      complete,
+                      upTo,
+                      missing,
+                      writes.of(watch.keys(), missing)));
     }
 
     private boolean comesLater(long revision) {
       return watch.told().stream()
           .skip(at)
-          .anyMatch(
-              told ->
-                  told instanceof Told.Events(List<Told.At> changes)
-                      && changes.stream().anyMatch(it -> it.revision() == revision));
+          .anyMatch(told ->
+              told instanceof Told.Events(List<Told.At> changes)
+                  && changes.stream().anyMatch(it -> it.revision() == revision));
     }
 
     private Optional<Breach> difference(long revision, Set<Change> shown) {

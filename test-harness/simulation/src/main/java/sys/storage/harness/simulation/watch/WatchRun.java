@@ -145,10 +145,9 @@ public final class WatchRun {
       for (Watched watch : client.watched()) {
         judge
             .judge(watch)
-            .ifPresent(
-                breach -> {
-                  throw violation(breach);
-                });
+            .ifPresent(breach -> {
+              throw violation(breach);
+            });
       }
     }
   }

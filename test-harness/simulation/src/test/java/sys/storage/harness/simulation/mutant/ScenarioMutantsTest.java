@@ -74,11 +74,10 @@ final class ScenarioMutantsTest {
   @TestFactory
   Stream<DynamicTest> aScenarioNoticesItsBug() {
     return pairs()
-        .map(
-            pair ->
-                DynamicTest.dynamicTest(
-                    pair.scenario() + ": " + pair.mutant(),
-                    () -> assertThat(play(pair.scenario(), mutant(pair.mutant()))).isNotEmpty()));
+        .map(pair ->
+            DynamicTest.dynamicTest(
+                pair.scenario() + ": " + pair.mutant(),
+                () -> assertThat(play(pair.scenario(), mutant(pair.mutant()))).isNotEmpty()));
   }
 
   @Test

@@ -32,9 +32,8 @@ final class Scenarios {
 
   static Arbitrary<Scenario> any() {
     return Combinators.combine(settings(), of(Step.class, DEPTH).list().ofMaxSize(20))
-        .as(
-            (setting, steps) ->
-                new Scenario(setting, steps.stream().map(Step.class::cast).toList()));
+        .as((setting, steps) ->
+            new Scenario(setting, steps.stream().map(Step.class::cast).toList()));
   }
 
   private static Arbitrary<Setting> settings() {
@@ -53,16 +52,15 @@ final class Scenarios {
             .list()
             .uniqueElements()
             .ofMinSize(1)
-            .map(
-                names -> {
-                  int voters = 1 + names.size() / 2;
-                  int learners = voters + (names.size() - voters) / 2;
-                  return List.of(
-                      new Population.Formed(
-                          names.subList(0, voters),
-                          names.subList(voters, learners),
-                          names.subList(learners, names.size())));
-                });
+            .map(names -> {
+              int voters = 1 + names.size() / 2;
+              int learners = voters + (names.size() - voters) / 2;
+              return List.of(
+                  new Population.Formed(
+                      names.subList(0, voters),
+                      names.subList(voters, learners),
+                      names.subList(learners, names.size())));
+            });
     return Arbitraries.oneOf(
         formed.map(List::getFirst),
         Arbitraries.integers().between(1, 9).map(Population.Grown::new));
@@ -72,20 +70,18 @@ final class Scenarios {
     return Arbitraries.of(Option.class)
         .list()
         .uniqueElements()
-        .flatMap(
-            chosen ->
-                Arbitraries.longs()
-                    .between(0, 1L << 50)
-                    .list()
-                    .ofSize(chosen.size())
-                    .map(
-                        values -> {
-                          var options = new EnumMap<Option, Double>(Option.class);
-                          for (int i = 0; i < chosen.size(); i++) {
-                            options.put(chosen.get(i), value(chosen.get(i), values.get(i)));
-                          }
-                          return options;
-                        }));
+        .flatMap(chosen ->
+            Arbitraries.longs()
+                .between(0, 1L << 50)
+                .list()
+                .ofSize(chosen.size())
+                .map(values -> {
+                  var options = new EnumMap<Option, Double>(Option.class);
+                  for (int i = 0; i < chosen.size(); i++) {
+                    options.put(chosen.get(i), value(chosen.get(i), values.get(i)));
+                  }
+                  return options;
+                }));
   }
 
   private static double value(Option option, long drawn) {
@@ -121,24 +117,21 @@ final class Scenarios {
     RecordComponent[] components = type.getRecordComponents();
     List<Arbitrary<Object>> values =
         Arrays.stream(components)
-            .<Arbitrary<Object>>map(
-                component ->
-                    component(component.getName(), component.getGenericType(), depth - 1)
-                        .map(it -> it))
+            .<Arbitrary<Object>>map(component ->
+                component(component.getName(), component.getGenericType(), depth - 1).map(it -> it))
             .toList();
     Class<?>[] types =
         Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
     return Combinators.combine(values)
-        .as(
-            arguments -> {
-              try {
-                var constructor = type.getDeclaredConstructor(types);
-                constructor.setAccessible(true);
-                return constructor.newInstance(arguments.toArray());
-              } catch (ReflectiveOperationException impossible) {
-                throw new IllegalStateException(impossible);
-              }
-            });
+        .as(arguments -> {
+          try {
+            var constructor = type.getDeclaredConstructor(types);
+            constructor.setAccessible(true);
+            return constructor.newInstance(arguments.toArray());
+          } catch (ReflectiveOperationException impossible) {
+            throw new IllegalStateException(impossible);
+          }
+        });
   }
 
   private static Arbitrary<?> component(String name, Type type, int depth) {
@@ -197,8 +190,7 @@ final class Scenarios {
             Arbitraries.doubles().between(0, 1),
             Arbitraries.longs().between(0, 1_000_000),
             Arbitraries.longs().between(0, 1_000_000_000))
-        .as(
-            (loss, doubling, fastest, more) ->
-                new NetworkOptions(loss, doubling, fastest, fastest + more));
+        .as((loss, doubling, fastest, more) ->
+            new NetworkOptions(loss, doubling, fastest, fastest + more));
   }
 }

@@ -188,29 +188,26 @@ public final class AzureStore implements BackupStore {
     var range = new BlobRange(offset, (long) length);
     var once = new DownloadRetryOptions().setMaxRetryRequests(0);
     var _ =
-        told(
-            () ->
-                blob(name)
-                    .downloadStreamWithResponse(
-                        content, range, once, null, false, null, Context.NONE));
+        told(() ->
+            blob(name)
+                .downloadStreamWithResponse(content, range, once, null, false, null, Context.NONE));
     return content.toByteArray();
   }
 
   @Override
   public SortedMap<String, Listed> files(String directory) throws StoreException {
     var below = new ListBlobsOptions().setPrefix(prefix + directory + "/");
-    return told(
-        () -> {
-          var found = new TreeMap<String, Listed>();
-          for (BlobItem blob : container.listBlobs(below, null)) {
-            found.put(
-                blob.getName().substring(prefix.length()),
-                new Listed(
-                    blob.getProperties().getContentLength(),
-                    blob.getProperties().getLastModified().toInstant()));
-          }
-          return found;
-        });
+    return told(() -> {
+      var found = new TreeMap<String, Listed>();
+      for (BlobItem blob : container.listBlobs(below, null)) {
+        found.put(
+            blob.getName().substring(prefix.length()),
+            new Listed(
+                blob.getProperties().getContentLength(),
+                blob.getProperties().getLastModified().toInstant()));
+      }
+      return found;
+    });
   }
 
   @Override

@@ -100,12 +100,11 @@ final class BucketConnections implements SdkHttpClient {
     route
         .proxy()
         .flatMap(ProxyVariables.Server::login)
-        .ifPresent(
-            it ->
-                proxy
-                    .username(it.user())
-                    .password(it.password())
-                    .preemptiveBasicAuthenticationEnabled(true));
+        .ifPresent(it ->
+            proxy
+                .username(it.user())
+                .password(it.password())
+                .preemptiveBasicAuthenticationEnabled(true));
     var client =
         Apache5HttpClient.builder()
             .connectionTimeout(CONNECT_TIMEOUT)

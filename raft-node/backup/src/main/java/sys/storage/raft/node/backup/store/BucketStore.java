@@ -160,29 +160,26 @@ public final class BucketStore implements BackupStore {
   @Override
   public byte[] read(String name, long offset, int length) throws StoreException {
     String range = "bytes=%d-%d".formatted(offset, offset + length - 1);
-    return told(
-        () ->
-            s3.getObjectAsBytes(it -> it.bucket(bucket).key(prefix + name).range(range))
-                .asByteArray());
+    return told(() ->
+        s3.getObjectAsBytes(it -> it.bucket(bucket).key(prefix + name).range(range)).asByteArray());
   }
 
   @Override
   public SortedMap<String, Listed> files(String directory) throws StoreException {
-    return listing(
-        () ->
-            s3
-                .listObjectsV2Paginator(it -> it.bucket(bucket).prefix(prefix + directory + "/"))
-                .contents()
-                .stream()
-                .collect(
-                    Collectors.toMap(
-                        object -> object.key().substring(prefix.length()),
-                        object ->
-                            new Listed(
-                                object.size(),
-                                Objects.requireNonNullElse(object.lastModified(), Instant.EPOCH)),
-                        (first, _) -> first,
-                        TreeMap::new)));
+    return listing(() ->
+        s3
+            .listObjectsV2Paginator(it -> it.bucket(bucket).prefix(prefix + directory + "/"))
+            .contents()
+            .stream()
+            .collect(
+                Collectors.toMap(
+                    object -> object.key().substring(prefix.length()),
+                    object ->
+                        new Listed(
+                            object.size(),
+                            Objects.requireNonNullElse(object.lastModified(), Instant.EPOCH)),
+                    (first, _) -> first,
+                    TreeMap::new)));
   }
 
   @Override
@@ -278,17 +275,16 @@ public final class BucketStore implements BackupStore {
     private void send(byte[] bytes) throws StoreException {
       int number = parts.size() + 1;
       String tag =
-          told(
-              () ->
-                  s3.uploadPart(
-                          it ->
-                              it.bucket(bucket)
-                                  .key(key)
-                                  .uploadId(upload.orElseThrow())
-                                  .partNumber(number)
-                                  .contentMD5(Md5Utils.md5AsBase64(bytes)),
-                          RequestBody.fromBytes(bytes))
-                      .eTag());
+          told(() ->
+              s3.uploadPart(
+                      it ->
+                          it.bucket(bucket)
+                              .key(key)
+                              .uploadId(upload.orElseThrow())
+                              .partNumber(number)
+                              .contentMD5(Md5Utils.md5AsBase64(bytes)),
+                      RequestBody.fromBytes(bytes))
+                  .eTag());
       parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
     }
 
@@ -296,23 +292,20 @@ public final class BucketStore implements BackupStore {
     public void finish() throws StoreException {
       if (upload.isPresent()) {
         var _ =
-            told(
-                () ->
-                    s3.completeMultipartUpload(
-                        it ->
-                            it.bucket(bucket)
-                                .key(key)
-                                .uploadId(upload.get())
-                                .multipartUpload(all -> all.parts(parts))));
+            told(() ->
+                s3.completeMultipartUpload(it ->
+                    it.bucket(bucket)
+                        .key(key)
+                        .uploadId(upload.get())
+                        .multipartUpload(all -> all.parts(parts))));
         upload = Optional.empty();
       } else {
         byte[] all = first.orElse(new byte[0]);
         var _ =
-            told(
-                () ->
-                    s3.putObject(
-                        it -> it.bucket(bucket).key(key).contentMD5(Md5Utils.md5AsBase64(all)),
-                        RequestBody.fromBytes(all)));
+            told(() ->
+                s3.putObject(
+                    it -> it.bucket(bucket).key(key).contentMD5(Md5Utils.md5AsBase64(all)),
+                    RequestBody.fromBytes(all)));
       }
     }
 

@@ -67,11 +67,10 @@ public final class PatientStore extends ForwardingStore {
 
   private void perform(Step step) throws StoreException {
     var _ =
-        ask(
-            () -> {
-              step.run();
-              return true;
-            });
+        ask(() -> {
+          step.run();
+          return true;
+        });
   }
 
   private boolean mayPass(StoreException failure, int attempt) {

@@ -81,46 +81,42 @@ public final class VolumeStore implements BackupStore {
   @Override
   public Upload create(String name) throws StoreException {
     Path path = root.resolve(name);
-    return told(
-        () -> {
-          PrivateFiles.createDirectories(Objects.requireNonNull(path.getParent()));
-          Path partial =
-              path.resolveSibling(path.getFileName() + "." + UUID.randomUUID() + PARTIAL);
-          return new FileUpload(
-              path,
+    return told(() -> {
+      PrivateFiles.createDirectories(Objects.requireNonNull(path.getParent()));
+      Path partial = path.resolveSibling(path.getFileName() + "." + UUID.randomUUID() + PARTIAL);
+      return new FileUpload(
+          path,
+          partial,
+          PrivateFiles.open(
               partial,
-              PrivateFiles.open(
-                  partial,
-                  StandardOpenOption.CREATE,
-                  StandardOpenOption.WRITE,
-                  StandardOpenOption.TRUNCATE_EXISTING));
-        });
+              StandardOpenOption.CREATE,
+              StandardOpenOption.WRITE,
+              StandardOpenOption.TRUNCATE_EXISTING));
+    });
   }
 
   @Override
   public OptionalLong size(String name) throws StoreException {
-    return told(
-        () -> {
-          try {
-            return OptionalLong.of(Files.size(root.resolve(name)));
-          } catch (NoSuchFileException _) {
-            return OptionalLong.empty();
-          }
-        });
+    return told(() -> {
+      try {
+        return OptionalLong.of(Files.size(root.resolve(name)));
+      } catch (NoSuchFileException _) {
+        return OptionalLong.empty();
+      }
+    });
   }
 
   @Override
   public byte[] read(String name, long offset, int length) throws StoreException {
-    return told(
-        () -> {
-          ByteBuffer buffer = ByteBuffer.allocate(length);
-          try (FileChannel file = FileChannel.open(root.resolve(name))) {
-            while (buffer.hasRemaining() && file.read(buffer, offset + buffer.position()) >= 0) {
-              // Read until the buffer is full or the file ends.
-            }
-          }
-          return Arrays.copyOf(buffer.array(), buffer.position());
-        });
+    return told(() -> {
+      ByteBuffer buffer = ByteBuffer.allocate(length);
+      try (FileChannel file = FileChannel.open(root.resolve(name))) {
+        while (buffer.hasRemaining() && file.read(buffer, offset + buffer.position()) >= 0) {
+          // Read until the buffer is full or the file ends.
+        }
+      }
+      return Arrays.copyOf(buffer.array(), buffer.position());
+    });
   }
 
   @Override
@@ -145,14 +141,13 @@ public final class VolumeStore implements BackupStore {
   }
 
   private static List<Path> paths(Path directory) throws StoreException {
-    return told(
-        () -> {
-          try (Stream<Path> files = Files.list(directory)) {
-            return files.toList();
-          } catch (NoSuchFileException _) {
-            return List.of();
-          }
-        });
+    return told(() -> {
+      try (Stream<Path> files = Files.list(directory)) {
+        return files.toList();
+      } catch (NoSuchFileException _) {
+        return List.of();
+      }
+    });
   }
 
   @Override
@@ -197,16 +192,14 @@ public final class VolumeStore implements BackupStore {
         deleteOtherAttempts();
       }
       var _ =
-          told(
-              () -> {
-                for (ByteBuffer left = ByteBuffer.wrap(bytes); left.hasRemaining(); ) {
-                  int written =
-                      file.write(left.slice().limit(Math.min(left.remaining(), SYNC_BYTES)));
-                  left.position(left.position() + written);
-                  file.force(false);
-                }
-                return path;
-              });
+          told(() -> {
+            for (ByteBuffer left = ByteBuffer.wrap(bytes); left.hasRemaining(); ) {
+              int written = file.write(left.slice().limit(Math.min(left.remaining(), SYNC_BYTES)));
+              left.position(left.position() + written);
+              file.force(false);
+            }
+            return path;
+          });
     }
 
     /**
@@ -227,16 +220,15 @@ public final class VolumeStore implements BackupStore {
     @Override
     public void finish() throws StoreException {
       var _ =
-          told(
-              () -> {
-                file.force(true);
-                file.close();
-                Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
-                try (FileChannel directory = FileChannel.open(path.getParent())) {
-                  directory.force(true);
-                }
-                return path;
-              });
+          told(() -> {
+            file.force(true);
+            file.close();
+            Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
+            try (FileChannel directory = FileChannel.open(path.getParent())) {
+              directory.force(true);
+            }
+            return path;
+          });
     }
 
     @Override

@@ -266,10 +266,9 @@ public final class MemoryBucket implements AutoCloseable {
     if (query.containsKey("uploads")) {
       String found =
           uploads.keySet().stream()
-              .map(
-                  id ->
-                      "<Upload><Key>%s</Key><UploadId>%s</UploadId><Initiated>%s</Initiated></Upload>"
-                          .formatted(uploadKeys.get(id), id, uploadsBegan))
+              .map(id ->
+                  "<Upload><Key>%s</Key><UploadId>%s</UploadId><Initiated>%s</Initiated></Upload>"
+                      .formatted(uploadKeys.get(id), id, uploadsBegan))
               .collect(Collectors.joining());
       send(
           call,
@@ -279,13 +278,12 @@ public final class MemoryBucket implements AutoCloseable {
       String keys =
           objects.entrySet().stream()
               .filter(it -> it.getKey().startsWith(query.getOrDefault("prefix", "")))
-              .map(
-                  it ->
-                      "<Contents><Key>%s</Key><Size>%d</Size><LastModified>%s</LastModified></Contents>"
-                          .formatted(
-                              it.getKey().replace("&", "&amp;"),
-                              it.getValue().length,
-                              written.get(it.getKey())))
+              .map(it ->
+                  "<Contents><Key>%s</Key><Size>%d</Size><LastModified>%s</LastModified></Contents>"
+                      .formatted(
+                          it.getKey().replace("&", "&amp;"),
+                          it.getValue().length,
+                          written.get(it.getKey())))
               .collect(Collectors.joining());
       send(call, 200, "<ListBucketResult>%s</ListBucketResult>".formatted(keys));
     } else if (!objects.containsKey(key)) {

@@ -69,9 +69,8 @@ final class AccountComparison {
   /** The role root may do everything, and etcd reports that instead of its stored permissions. */
   private static Map<String, Set<Permission>> permissions(Map<String, List<Permission>> roles) {
     var sets = new HashMap<String, Set<Permission>>();
-    roles.forEach(
-        (role, granted) ->
-            sets.put(role, role.equals(Accounts.ROOT) ? Set.of() : Set.copyOf(granted)));
+    roles.forEach((role, granted) ->
+        sets.put(role, role.equals(Accounts.ROOT) ? Set.of() : Set.copyOf(granted)));
     return sets;
   }
 

@@ -200,10 +200,9 @@ final class EtcdHandOver {
     List<String> trusted =
         answers.stream()
             .map(EtcdClient.Probe::url)
-            .filter(
-                url ->
-                    etcd.endpoints().contains(url)
-                        || source.findings().addresses().urls().contains(url))
+            .filter(url ->
+                etcd.endpoints().contains(url)
+                    || source.findings().addresses().urls().contains(url))
             .toList();
     if (trusted.isEmpty()) {
       return;

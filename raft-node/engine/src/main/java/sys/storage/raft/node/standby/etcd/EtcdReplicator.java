@@ -107,10 +107,9 @@ public final class EtcdReplicator implements AutoCloseable {
     Optional<EtcdCheckResult> checked =
         check
             .latest()
-            .filter(
-                it ->
-                    last.state.equals(Copying.FOLLOWING)
-                        || (last.state.equals(Copying.REFUSED) && !it.passed()));
+            .filter(it ->
+                last.state.equals(Copying.FOLLOWING)
+                    || (last.state.equals(Copying.REFUSED) && !it.passed()));
     Optional<String> code =
         step.equals(EtcdSwitch.AWAITING_SHUTDOWN)
             ? Optional.of(EtcdHandOver.shutdownCode(cluster.id(), lineage.standing().version()))

@@ -55,10 +55,9 @@ final class EtcdShutdown {
             EtcdClient.PROBE_TIMEOUT);
     List<Probe> answers =
         probes.stream()
-            .filter(
-                it ->
-                    it.mayBe(source.clusterId())
-                        || (it.outcome() == Probe.Outcome.ANSWERED && endpoints.contains(it.url())))
+            .filter(it ->
+                it.mayBe(source.clusterId())
+                    || (it.outcome() == Probe.Outcome.ANSWERED && endpoints.contains(it.url())))
             .toList();
     answered =
         answers.stream()

@@ -91,14 +91,11 @@ record EtcdSurvey(
   /** Whether a member, including a silent one, may obey only the latest alarm. */
   boolean mayObeyOnlyLatestAlarm() {
     return members.stream()
-        .anyMatch(
-            member ->
-                statusOf(member)
-                    .map(it -> it.release().obeysOnlyLatestAlarm())
-                    .orElseGet(
-                        () ->
-                            answers.values().stream()
-                                .allMatch(it -> it.storage().obeysOnlyLatestAlarm())));
+        .anyMatch(member ->
+            statusOf(member)
+                .map(it -> it.release().obeysOnlyLatestAlarm())
+                .orElseGet(() ->
+                    answers.values().stream().allMatch(it -> it.storage().obeysOnlyLatestAlarm())));
   }
 
   /**
@@ -109,11 +106,10 @@ record EtcdSurvey(
     return member.clientUrls().stream()
         .filter(url -> !LOOPBACK.test(url) || endpoints.stream().allMatch(LOOPBACK))
         .filter(url -> members.stream().filter(it -> it.clientUrls().contains(url)).count() == 1)
-        .filter(
-            url ->
-                Optional.ofNullable(answers.get(url))
-                    .map(it -> it.id() == member.id())
-                    .orElseGet(() -> statusOf(member).isEmpty() && earlier.urls().contains(url)))
+        .filter(url ->
+            Optional.ofNullable(answers.get(url))
+                .map(it -> it.id() == member.id())
+                .orElseGet(() -> statusOf(member).isEmpty() && earlier.urls().contains(url)))
         .findFirst();
   }
 

@@ -183,11 +183,10 @@ public final class AccountChanges {
     requireNotRoot(request.getRole());
     var _ = role(request.getRole());
     roles.remove(request.getRole());
-    users.replaceAll(
-        (_, user) -> {
-          SortedSet<String> left = new TreeSet<>(user.roles());
-          return left.remove(request.getRole()) ? user.withRoles(left) : user;
-        });
+    users.replaceAll((_, user) -> {
+      SortedSet<String> left = new TreeSet<>(user.roles());
+      return left.remove(request.getRole()) ? user.withRoles(left) : user;
+    });
     return result();
   }
 

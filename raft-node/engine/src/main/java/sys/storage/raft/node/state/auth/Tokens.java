@@ -159,13 +159,12 @@ public final class Tokens {
   private Map<String, Long> withReported(Map<String, Long> uses) {
     long now = clock.getAsLong();
     var all = new HashMap<>(reported);
-    uses.forEach(
-        (digest, use) -> {
-          // A use in the future comes from a wrong clock, and would keep its token alive too long.
-          if (use <= now + FRESH.toMillis()) {
-            all.merge(digest, use, Math::max);
-          }
-        });
+    uses.forEach((digest, use) -> {
+      // A use in the future comes from a wrong clock, and would keep its token alive too long.
+      if (use <= now + FRESH.toMillis()) {
+        all.merge(digest, use, Math::max);
+      }
+    });
     return all.entrySet().stream()
         .filter(use -> isRecent(use.getValue(), now))
         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())

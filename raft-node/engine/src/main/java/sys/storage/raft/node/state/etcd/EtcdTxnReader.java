@@ -110,15 +110,14 @@ public final class EtcdTxnReader implements AutoCloseable {
       return Optional.empty();
     }
     CommandAuthorizer.checkReads(txn, caller, state.rights());
-    return state.readAtOnce(
-        () -> {
-          try (var reader = new EtcdTxnReader(state)) {
-            boolean succeeded = EtcdComparisons.allHold(txn, reader.newest);
-            return reader
-                .readSmall(succeeded, reader.reads(txn, succeeded), account, MemoryPool.SMALL_BYTES)
-                .map(body -> new Encoded(reader.header.getRevision(), body));
-          }
-        });
+    return state.readAtOnce(() -> {
+      try (var reader = new EtcdTxnReader(state)) {
+        boolean succeeded = EtcdComparisons.allHold(txn, reader.newest);
+        return reader
+            .readSmall(succeeded, reader.reads(txn, succeeded), account, MemoryPool.SMALL_BYTES)
+            .map(body -> new Encoded(reader.header.getRevision(), body));
+      }
+    });
   }
 
   private static boolean isFewLookups(TxnRequest txn) {

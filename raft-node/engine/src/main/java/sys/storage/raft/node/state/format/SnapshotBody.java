@@ -496,10 +496,8 @@ public final class SnapshotBody {
         throw new IOException("the snapshot has a part of unknown kind " + kind);
       }
       KeyRecordStore records = loader.create();
-      linker.takeRest(
-          deletion ->
-              records.addTombstone(
-                  history.keyAt(deletion), history.revisionAt(deletion), deletion));
+      linker.takeRest(deletion ->
+          records.addTombstone(history.keyAt(deletion), history.revisionAt(deletion), deletion));
       return records;
     }
 

@@ -54,13 +54,12 @@ public record HistoryRecord(
             .put((byte) flags)
             .putShort((short) key.bytes().length)
             .put(key.bytes());
-    before.ifPresent(
-        version ->
-            out.putLong(version.createRevision())
-                .putLong(version.modRevision())
-                .putLong(version.version())
-                .putLong(version.lease())
-                .put(version.value().bytes()));
+    before.ifPresent(version ->
+        out.putLong(version.createRevision())
+            .putLong(version.modRevision())
+            .putLong(version.version())
+            .putLong(version.lease())
+            .put(version.value().bytes()));
     return out.array();
   }
 

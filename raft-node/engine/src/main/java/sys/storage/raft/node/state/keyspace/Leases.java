@@ -148,12 +148,11 @@ public final class Leases implements AutoCloseable {
   /** Removes those leases of a holder that have no keys. */
   public void revokeUnused(Holder holder) {
     if (holders.heldBy(holder) > 0) {
-      granted.forEach(
-          (id, lease) -> {
-            if (lease.holder().equals(holder) && keysOf(id, 1).isEmpty()) {
-              revoke(id);
-            }
-          });
+      granted.forEach((id, lease) -> {
+        if (lease.holder().equals(holder) && keysOf(id, 1).isEmpty()) {
+          revoke(id);
+        }
+      });
     }
   }
 

@@ -40,11 +40,8 @@ public record Retention(
   /** The limits of each feature level, starting with level 1. */
   public static final List<Retention> BY_LEVEL =
       IntStream.rangeClosed(1, FeatureLevel.HIGHEST)
-          .mapToObj(
-              level ->
-                  FeatureLevel.PROTECTED_SESSIONS.isActiveAt(level)
-                      ? OF_TWO_MINUTES
-                      : OF_A_THOUSAND)
+          .mapToObj(level ->
+              FeatureLevel.PROTECTED_SESSIONS.isActiveAt(level) ? OF_TWO_MINUTES : OF_A_THOUSAND)
           .toList();
 
   /** Returns these limits, scaled down to at most so many sessions. */

@@ -311,12 +311,11 @@ class EtcdComparisonTest {
   @Test
   void aShortLeaseMayExpireLaterInARestoredEtcd() throws Exception {
     both(it -> grant(it, 1, 15));
-    both(
-        it ->
-            execute(
-                it,
-                Kind.PUT,
-                PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("lock")).setLease(1)));
+    both(it ->
+        execute(
+            it,
+            Kind.PUT,
+            PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("lock")).setLease(1)));
     revoke(ours, 1);
     ComparisonStatus status =
         compare(

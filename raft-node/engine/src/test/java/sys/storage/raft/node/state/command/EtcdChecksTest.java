@@ -51,10 +51,9 @@ class EtcdChecksTest {
           .as("%s", three)
           .isEqualTo(
               keys.stream()
-                  .filter(
-                      key ->
-                          three.stream()
-                              .anyMatch(range -> covers(range.getFirst(), range.getLast(), key)))
+                  .filter(key ->
+                      three.stream()
+                          .anyMatch(range -> covers(range.getFirst(), range.getLast(), key)))
                   .toList());
     }
   }

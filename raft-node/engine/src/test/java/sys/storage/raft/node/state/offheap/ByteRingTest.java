@@ -20,12 +20,11 @@ class ByteRingTest {
         long newest = ring.end();
         ring.append(Longs.toByteArray(round), Long.BYTES);
         var dropped =
-            CompletableFuture.runAsync(
-                () -> {
-                  for (long position = ring.start(); position < newest; position += filler.length) {
-                    ring.dropBefore(position);
-                  }
-                });
+            CompletableFuture.runAsync(() -> {
+              for (long position = ring.start(); position < newest; position += filler.length) {
+                ring.dropBefore(position);
+              }
+            });
         long read = round;
         while (read == round && !dropped.isDone()) {
           read = ring.number(newest, Long.BYTES);

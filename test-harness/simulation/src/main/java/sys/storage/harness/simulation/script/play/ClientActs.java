@@ -73,18 +73,17 @@ final class ClientActs {
     Consumer<Outcome> outcome = requests.asked(client);
     world
         .machine(node)
-        .serve(
-            member -> {
-              switch (operation) {
-                case Operation.None() ->
-                    throw new IllegalArgumentException(client + " has nothing to retry");
-                case Operation.Put put ->
-                    member.propose(
-                        put.write().encode(), proposal -> proposed(member, put, proposal, outcome));
-                case Operation.Get get ->
-                    member.read(get.lease(), reply -> readable(member, get, reply, outcome));
-              }
-            });
+        .serve(member -> {
+          switch (operation) {
+            case Operation.None() ->
+                throw new IllegalArgumentException(client + " has nothing to retry");
+            case Operation.Put put ->
+                member.propose(
+                    put.write().encode(), proposal -> proposed(member, put, proposal, outcome));
+            case Operation.Get get ->
+                member.read(get.lease(), reply -> readable(member, get, reply, outcome));
+          }
+        });
   }
 
   private void proposed(

@@ -125,11 +125,10 @@ final class Facts {
   /** The candidate that the member voted for in its current term, according to its disk. */
   private Optional<String> vote(String node) {
     return member(node)
-        .flatMap(
-            member -> {
-              HardState durable = world.observer().hardState(member.id());
-              return durable.term() == member.status().term() ? durable.vote() : Optional.empty();
-            })
+        .flatMap(member -> {
+          HardState durable = world.observer().hardState(member.id());
+          return durable.term() == member.status().term() ? durable.vote() : Optional.empty();
+        })
         .map(MemberId::name);
   }
 
@@ -189,9 +188,8 @@ final class Facts {
 
   private boolean isSameState(List<String> nodes) {
     return nodes.stream()
-            .map(
-                node ->
-                    member(node).map(it -> it.state().hash().toString()).orElse("none of " + node))
+            .map(node ->
+                member(node).map(it -> it.state().hash().toString()).orElse("none of " + node))
             .distinct()
             .count()
         == 1;
@@ -221,10 +219,9 @@ final class Facts {
         .leader()
         .map(SimulatedMember::status)
         .filter(leader -> leader.commitIndex() == leader.lastIndex())
-        .filter(
-            leader ->
-                leader.configuration().members().stream()
-                    .allMatch(member -> applied(member) == leader.commitIndex()))
+        .filter(leader ->
+            leader.configuration().members().stream()
+                .allMatch(member -> applied(member) == leader.commitIndex()))
         .isPresent();
   }
 
@@ -239,13 +236,12 @@ final class Facts {
     return world
         .operated()
         .filter(it -> it.operators().count() > 0)
-        .filter(
-            it ->
-                it.operators()
-                    .newest()
-                    .lastAction()
-                    .filter(action -> action instanceof Action.Settled)
-                    .isPresent())
+        .filter(it ->
+            it.operators()
+                .newest()
+                .lastAction()
+                .filter(action -> action instanceof Action.Settled)
+                .isPresent())
         .filter(it -> isComplete(it.kubernetes()))
         .filter(it -> it.kubernetes().isRolledOut())
         .isPresent();

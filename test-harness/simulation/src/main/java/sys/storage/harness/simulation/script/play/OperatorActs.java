@@ -15,10 +15,9 @@ final class OperatorActs {
     World.Operated operated =
         world
             .operated()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "the scenario has no operator: begin it with 'operator 3'"));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "the scenario has no operator: begin it with 'operator 3'"));
     switch (step) {
       case OperatorStep.Scale(int replicas) -> operated.kubernetes().scale(replicas);
       case OperatorStep.ScaleReadReplicas(int replicas) ->

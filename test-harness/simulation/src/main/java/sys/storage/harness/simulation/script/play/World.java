@@ -208,10 +208,9 @@ public final class World {
     }
     machine
         .start()
-        .ifPresent(
-            failure -> {
-              throw new IllegalStateException(name + " cannot start", failure);
-            });
+        .ifPresent(failure -> {
+          throw new IllegalStateException(name + " cannot start", failure);
+        });
     MemberId member = machine.process().map(SimulatedProcess::id).orElseThrow();
     members.saw(member);
     return member;

@@ -19,10 +19,9 @@ final class ScenarioTest {
   Stream<DynamicTest> everyScenarioGoesAsItShould() throws IOException {
     try (Stream<Path> files = Files.list(DIRECTORY)) {
       return files.sorted().toList().stream()
-          .map(
-              file ->
-                  DynamicTest.dynamicTest(
-                      file.getFileName().toString().replace(".scenario", ""), () -> play(file)));
+          .map(file ->
+              DynamicTest.dynamicTest(
+                  file.getFileName().toString().replace(".scenario", ""), () -> play(file)));
     }
   }
 
