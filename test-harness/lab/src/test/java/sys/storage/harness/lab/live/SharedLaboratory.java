@@ -34,19 +34,19 @@ final class SharedLaboratory implements ParameterResolver {
 
   @Override
   public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    Laboratory laboratory = laboratory(context);
     return parameter.getParameter().getType() == Laboratory.class
-        ? laboratory(context)
+        ? laboratory
         : context
             .getStore(NAMESPACE)
-            .getOrComputeIfAbsent(
-                "clusters", _ -> new Clusters(laboratory(context)), Clusters.class);
+            .computeIfAbsent("clusters", _ -> new Clusters(laboratory), Clusters.class);
   }
 
   private static Laboratory laboratory(ExtensionContext context) {
     return context
         .getRoot()
         .getStore(NAMESPACE)
-        .getOrComputeIfAbsent("laboratory", _ -> Running.start(), Running.class)
+        .computeIfAbsent("laboratory", _ -> Running.start(), Running.class)
         .laboratory();
   }
 
