@@ -13,14 +13,12 @@ import (
 	recorders "k8s.io/apiserver/pkg/storage/testing"
 )
 
-// NewTestConfig returns settings that have no effect. The store was started with those that the
-// tests need.
-func NewTestConfig(testing.TB) *embed.Config {
-	return embed.NewConfig()
-}
+// T is the name under which the other test helpers of Kubernetes refer to a test.
+type T = testing.TB
 
-// RunEtcd deletes all keys, because each test expects an empty store.
-func RunEtcd(t testing.TB, _ *embed.Config) *kubernetes.Client {
+// RunEtcd deletes all keys, because each test expects an empty store. It ignores changes to the
+// configuration: the store was started with the settings that the tests need.
+func RunEtcd(t T, _ ...func(*embed.Config)) *kubernetes.Client {
 	store, err := kubernetes.New(clientv3.Config{Endpoints: []string{os.Getenv("STORE_ENDPOINT")}})
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = store.Close() })
