@@ -120,8 +120,9 @@ APISERVER = "k8s.io/apiserver@v0.38.0"
 def kubernetes(package: str) -> Suite:
     source = go_module("kubernetes", APISERVER)
     shutil.copy(HERE / "go/external_store.go", source / "pkg/storage/etcd3/testserver/test_server.go")
-    # The key of TestGet would expire while one of its subtests waits.
-    return go_test(source, f"./pkg/storage/{package}", parallel="^TestGet$")
+    # The key of TestGet would expire while one of its subtests waits. While those of Watch wait,
+    # its siblings would empty and compact the store under its watch cache.
+    return go_test(source, f"./pkg/storage/{package}", parallel="^TestGet$|^TestWatch$/././^Watch$")
 
 
 def cilium() -> Suite:
