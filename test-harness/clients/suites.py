@@ -101,17 +101,22 @@ def go_module(name: str, module: str) -> Path:
     return source
 
 
-def go_test(source: Path, package: str, *build_flags: str, parallel: str = "^$", **variables: str) -> Suite:
+def go_test(source: Path, package: str, *build_flags: str, first: str = "^$", parallel: str = "^$", **variables: str) -> Suite:
     """Compares subtests too, because a test that fails on both stores would hide a difference.
 
     Tests share the store, so they run in turn, except for the subtests of those that match parallel.
+    The test that matches first gets the store while it is new.
     """
     program = source / package / "suite.test"
     prepare("go", "test", "-mod=mod", "-vet=off", *build_flags, "-c", "-o", program, package, cwd=source)
     line = r"^ *--- (?:(?P<passed>PASS)|FAIL): (?P<name>\S+)"
-    selections = [["-test.parallel=16", f"-test.run={parallel}"], ["-test.parallel=1", f"-test.skip={parallel}"]]
+    selections = [
+        [f"-test.run={first}"],
+        ["-test.parallel=16", f"-test.run={parallel}"],
+        ["-test.parallel=1", f"-test.skip={first}|{parallel}"],
+    ]
     parts = [suite([program, "-test.v", *flags], source / package, line, STORE_ENDPOINT=ENDPOINT, **variables) for flags in selections]
-    return lambda cluster: parts[0](cluster) | parts[1](cluster)
+    return lambda cluster: {test: passed for part in parts for test, passed in part(cluster).items()}
 
 
 APISERVER = "k8s.io/apiserver@v0.38.0"
@@ -120,9 +125,10 @@ APISERVER = "k8s.io/apiserver@v0.38.0"
 def kubernetes(package: str) -> Suite:
     source = go_module("kubernetes", APISERVER)
     shutil.copy(HERE / "go/external_store.go", source / "pkg/storage/etcd3/testserver/test_server.go")
+    # TestCorrectness expects to begin at revision 1.
     # The key of TestGet would expire while one of its subtests waits. While those of Watch wait,
     # its siblings would empty and compact the store under its watch cache.
-    return go_test(source, f"./pkg/storage/{package}", parallel="^TestGet$|^TestWatch$/././^Watch$")
+    return go_test(source, f"./pkg/storage/{package}", first="^TestCorrectness$", parallel="^TestGet$|^TestWatch$/././^Watch$")
 
 
 def cilium() -> Suite:
