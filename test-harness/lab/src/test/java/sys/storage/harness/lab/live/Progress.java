@@ -1,6 +1,7 @@
 package sys.storage.harness.lab.live;
 
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestWatcher;
@@ -44,13 +45,13 @@ final class Progress implements TestWatcher, BeforeTestExecutionCallback {
   }
 
   @Override
-  public void testFailed(ExtensionContext context, Throwable cause) {
+  public void testFailed(ExtensionContext context, @Nullable Throwable cause) {
     show("FAILED", context);
   }
 
   @Override
-  public void testAborted(ExtensionContext context, Throwable cause) {
-    skipped(context, Optional.ofNullable(cause.getMessage()));
+  public void testAborted(ExtensionContext context, @Nullable Throwable cause) {
+    skipped(context, Optional.ofNullable(cause).map(Throwable::getMessage));
   }
 
   @Override
