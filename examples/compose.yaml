@@ -1,16 +1,18 @@
-# Three members on one machine: docker compose up --wait. See docs/start/docker.md.
+# Three members on one machine: RAFT_ROOT_PASSWORD=… docker compose up --wait
+# See docs/start/docker.md.
 name: raftcluster
 
 x-image: &image
   image: local/raft-node
   pull_policy: never # This project does not control the account "local" on Docker Hub.
+  environment:
+    RAFT_ROOT_PASSWORD: ${RAFT_ROOT_PASSWORD:?choose a password for root, and export it or put it into .env}
+    RAFT_ELECTION_TIMEOUT_MILLIS: "1000"
 
 x-member: &member
   <<: *image
   restart: unless-stopped
   stop_grace_period: 30s # A stopping member first moves its clients to the others.
-  environment:
-    RAFT_ELECTION_TIMEOUT_MILLIS: "1000"
   healthcheck:
     test: [CMD, raft-node, health]
     interval: 15s

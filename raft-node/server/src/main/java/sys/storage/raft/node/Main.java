@@ -6,8 +6,10 @@ import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.file.Path;
 import java.security.Security;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -54,11 +56,13 @@ import sys.storage.raft.node.process.SingleMember;
 import sys.storage.raft.node.rehearsal.Rehearsal;
 import sys.storage.raft.node.remedy.Remedy;
 import sys.storage.raft.node.settings.EnvironmentVariables;
+import sys.storage.raft.node.settings.Exposure;
 import sys.storage.raft.node.settings.NodeSettings;
 import sys.storage.raft.node.settings.PeerHosts;
 import sys.storage.raft.node.settings.Printable;
 import sys.storage.raft.node.state.read.LongReads;
 import sys.storage.raft.node.telemetry.LogSetup;
+import sys.storage.raft.node.tls.NodeTls;
 
 /** The {@code raft-node} command, which runs one member. */
 @Command(
@@ -81,7 +85,7 @@ import sys.storage.raft.node.telemetry.LogSetup;
     exitCodeList = {
       "0:clean shutdown after SIGTERM or SIGINT",
       "1:could not start: the data directory, the TLS files, the address or a port cannot be used",
-      "2:invalid flag or environment variable, or Java 25 is missing",
+      "2:invalid flag or environment variable, a reachable member without protection, or Java 25 is missing",
       "3:out of memory, or storage failed, is corrupt or was reverted: see the log; the"
           + " member may have to be replaced",
       "4:internal error (an inconsistent state, or a thread died): restarting is safe; please"
@@ -223,7 +227,9 @@ public final class Main implements Callable<Integer> {
           ImageDefaults.adjustSingleMember(settings, this::isGiven);
         }
       }
+      settings.inImage = IN_IMAGE;
       settings.check();
+      settings.readRootPassword(System.getenv());
       NodeSettings.checkMemory(ProcessLimits.ofThisProcess());
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
@@ -251,6 +257,11 @@ public final class Main implements Callable<Integer> {
     });
     try {
       requireLocalAddress(settings.bindAddress);
+      Optional<String> exposed = new Exposure(settings).objection(requiresClientCertificates());
+      if (exposed.isPresent()) {
+        log.error("cannot start: {}", exposed.get());
+        return CommandLine.ExitCode.USAGE;
+      }
       Rehearsal rehearsal = Rehearsal.start();
       NodeProcess process =
           NodeProcess.start(
@@ -301,6 +312,11 @@ public final class Main implements Callable<Integer> {
       log.error("cannot start: {}", DiskTrouble.of(e));
       return CANNOT_START;
     }
+  }
+
+  private boolean requiresClientCertificates() throws UnusableFileException {
+    Optional<Path> directory = settings.tlsDir();
+    return directory.isPresent() && NodeTls.requiresClientCertificates(directory.get());
   }
 
   private boolean isGiven(String flag) {

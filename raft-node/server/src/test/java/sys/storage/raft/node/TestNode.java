@@ -48,13 +48,14 @@ public final class TestNode implements AutoCloseable {
 
   private final NodeProcess process;
   private final boolean tls;
-  private final AdminClient admin;
+  private final HttpClient http;
+  private final AdminSecrets secret;
 
   private TestNode(NodeProcess process, boolean tls, Addresses addresses) {
     this.process = process;
     this.tls = tls;
-    this.admin =
-        new AdminClient(addresses.http, adminUri(), Duration.ofMinutes(2), addresses.secret);
+    this.http = addresses.http;
+    this.secret = addresses.secret;
   }
 
   public static MemberOptions options() {
@@ -185,7 +186,8 @@ public final class TestNode implements AutoCloseable {
   }
 
   public AdminClient admin() {
-    return admin;
+    AdminSecrets shown = secret.values().isEmpty() ? process.adminCredentials() : secret;
+    return new AdminClient(http, adminUri(), Duration.ofMinutes(2), shown);
   }
 
   /** {@code 127.0.0.1:port} of the etcd API. */

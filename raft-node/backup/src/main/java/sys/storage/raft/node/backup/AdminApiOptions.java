@@ -1,23 +1,16 @@
 package sys.storage.raft.node.backup;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.node.tls.NodeTls;
 
 /** Options for calling the members' admin API. They name the same files that the members use. */
 final class AdminApiOptions {
 
-  @Option(
-      names = "--admin-secrets",
-      paramLabel = "FILE",
-      defaultValue = "${env:RAFT_ADMIN_SECRETS:-}",
-      description =
-          "Secrets for the members' admin API, one per line. Environment variable: RAFT_ADMIN_SECRETS.")
-  private String secrets = "";
+  @Mixin private AdminSecretOptions secrets = new AdminSecretOptions();
 
   @Option(
       names = "--tls-dir",
@@ -30,10 +23,6 @@ final class AdminApiOptions {
   MemberAdminClient open() throws IOException {
     Optional<NodeTls> spoken =
         tls.isEmpty() ? Optional.empty() : Optional.of(NodeTls.open(Path.of(tls)));
-    return new MemberAdminClient(
-        spoken,
-        secrets.isEmpty()
-            ? AdminSecrets.NONE
-            : AdminSecrets.of(Files.readString(Path.of(secrets))));
+    return new MemberAdminClient(spoken, secrets.read());
   }
 }

@@ -15,7 +15,14 @@ public enum Remedy {
   MORE_MEMORY(
       "raise spec.resources.limits.memory",
       "raise RAFT_DIRECT_MEMORY, and any memory limit of the container or service"),
-  STOP_REQUIRING_AUTH("first remove spec.auth", "first restart the members without --require-auth"),
+  STOP_REQUIRING_AUTH(
+      "first remove spec.auth and set spec.access: open",
+      "first restart the members without --require-auth and root's password"),
+  OPEN_CLUSTER(
+      "set spec.access: open, without spec.auth",
+      "restart the members with --access=open, and without --require-auth and root's password"),
+  ALLOW_PLAIN_TEXT(
+      "set spec.access: open, without spec.tls", "write 'both' into the file 'mode' in --tls-dir"),
   FOLLOW_ETCD("set spec.replicaOf", "run raft-node etcd follow"),
   SWITCH_FROM_ETCD("switch by removing spec.replicaOf", "run raft-node etcd switch"),
   UNDO_SWITCH("undo it by restoring spec.replicaOf", "run raft-node etcd undo"),

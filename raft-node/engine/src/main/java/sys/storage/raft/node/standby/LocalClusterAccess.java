@@ -33,4 +33,9 @@ public interface LocalClusterAccess {
 
   /** A random UUID. */
   UUID newId();
+
+  /** Whether the members refuse clients that use plain text. */
+  default boolean requiresTls() {
+    return false;
+  }
 }

@@ -6,6 +6,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.RaftNode;
@@ -17,13 +18,23 @@ import sys.storage.raft.node.store.Store;
 
 /** The cluster as a running member sees it. Thread-safe. */
 public record MemberClusterAccess(
-    RaftNode node, ReadableState state, Store store, Levels levels, long memoryLimitBytes)
+    RaftNode node,
+    ReadableState state,
+    Store store,
+    Levels levels,
+    long memoryLimitBytes,
+    BooleanSupplier tlsRequired)
     implements LocalClusterAccess {
 
   /** See {@link LocalClusterAccess#supports}. */
   @FunctionalInterface
   public interface Levels {
     boolean areSupported(int featureLevel) throws InterruptedException;
+  }
+
+  @Override
+  public boolean requiresTls() {
+    return tlsRequired.getAsBoolean();
   }
 
   @Override

@@ -7,22 +7,25 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.admin.AdminSecrets;
+import sys.storage.raft.client.admin.RootPassword;
 import sys.storage.raft.client.tls.UnusableFileException;
 import sys.storage.raft.client.tls.UnusableFileException.Reason;
+import sys.storage.raft.node.entrance.Guesses;
 import sys.storage.raft.node.fallback.BoundedIo;
 import sys.storage.raft.node.problem.ProblemException;
 import sys.storage.raft.node.tls.FileWatch;
 
 /**
- * Admits only requests that carry a secret of the admin API. The secrets file is read on every
- * call, so a new secret takes effect at once. While the file is unusable or hangs, the secrets that
- * were last read stay valid.
+ * Holds the secrets of the admin API, and checks those of callers. The secrets file is read on
+ * every call, so a new secret takes effect at once. While the file is unusable or hangs, the
+ * secrets that were last read stay valid.
  */
 public final class AdminAuthenticator implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(AdminAuthenticator.class);
 
   private final Optional<Path> file;
+  private final Guesses guesses;
 
   /** The contents of a pipe, such as {@code <(command)}, which can be read only once. */
   private final Optional<String> piped;
@@ -34,16 +37,15 @@ public final class AdminAuthenticator implements AutoCloseable {
   /**
    * Creates the authenticator.
    *
-   * @param file the file with the secrets, one per line; if absent, any client that reaches the
-   *     port may call the API
+   * @param file the file with the secrets, one per line
+   * @param root takes the place of a missing file
    */
-  public AdminAuthenticator(Optional<Path> file) {
+  public AdminAuthenticator(Optional<Path> file, Optional<RootPassword> root) {
     this.file = file;
     this.piped = file.flatMap(FileWatch::readPipe);
+    this.guesses = file.isEmpty() && root.isPresent() ? Guesses.ofPassword() : Guesses.UNLIMITED;
     if (file.isEmpty()) {
-      log.warn(
-          "the admin API is open: anyone who can reach its port can reconfigure or destroy the"
-              + " cluster. Protect it with --admin-secrets");
+      known = root.map(RootPassword::asSecret).orElse(AdminSecrets.NONE);
     } else if (tryReload().values().isEmpty()) {
       log.warn(
           "the admin API is closed until {} contains a secret: one per line, each with 16 to 512"
@@ -104,30 +106,28 @@ public final class AdminAuthenticator implements AutoCloseable {
     return watch.problem();
   }
 
-  /**
-   * Checks a request before its route handles it.
-   *
-   * @throws ProblemException when the request carries no valid secret
-   */
-  void check(Context request) {
-    if (file.isEmpty()) {
-      return;
-    }
-    AdminSecrets secrets = freshSecrets();
-    if (secrets.values().isEmpty()) {
+  /** Returns the limit on guesses, which the admin and peer ports share. */
+  public Guesses guesses() {
+    return guesses;
+  }
+
+  boolean hasFile() {
+    return file.isPresent();
+  }
+
+  /** Returns whether a request carries one of the secrets. May block. */
+  boolean knows(Context request) {
+    AdminSecrets secrets = file.isPresent() ? freshSecrets() : known;
+    if (secrets.values().isEmpty() && file.isPresent()) {
       throw ProblemException.unauthorized(
           "the admin API of this member is closed: %s contains no secret yet"
               .formatted(file.get()));
     }
     String[] words =
         Optional.ofNullable(request.header(AdminSecrets.HEADER)).orElse("").split(" ", 2);
-    if (words.length < 2
-        || !words[0].equalsIgnoreCase(AdminSecrets.SCHEME)
-        || !secrets.contain(words[1].strip())) {
-      throw ProblemException.unauthorized(
-          "the admin API requires a secret: send the header '%s: %s SECRET'"
-              .formatted(AdminSecrets.HEADER, AdminSecrets.SCHEME));
-    }
+    return words.length == 2
+        && words[0].equalsIgnoreCase(AdminSecrets.SCHEME)
+        && guesses.judge(request.ip(), 1, () -> secrets.contain(words[1].strip()));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.adminapi;
 
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import sys.storage.raft.node.admin.AdminOperations;
@@ -40,13 +41,13 @@ public final class AdminPort implements Drainable, AutoCloseable {
     port =
         HttpPort.open(
             "admin",
-            context.bindAddress(),
+            context.entrance(),
             portNumber,
             context.account(),
             HttpPort.INTERNAL_CONNECTIONS,
             context.tls().map(it -> new PortTls(it, CallerKind.ADMINISTRATORS)),
             config -> {
-              config.routes.before(authenticator::check);
+              config.routes.before(new AdminGuard(authenticator, context)::check);
               new AdminRoutes(node, administration, context.alarms()).addTo(config.routes);
               new BackupRoutes(node, context.cluster().store()).addTo(config.routes);
               log.addTo(config.routes);
@@ -63,6 +64,10 @@ public final class AdminPort implements Drainable, AutoCloseable {
 
   public int port() {
     return port.port();
+  }
+
+  public List<String> routes() {
+    return port.routes();
   }
 
   @Override

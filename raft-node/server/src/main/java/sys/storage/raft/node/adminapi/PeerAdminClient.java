@@ -6,6 +6,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.function.Supplier;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminSecrets;
@@ -27,18 +28,18 @@ public final class PeerAdminClient implements PeerReports {
 
   private final PeerAddresses addresses;
   private final NodeHttpClient calls;
-  private final AdminAuthenticator authenticator;
+  private final Supplier<List<String>> credentials;
 
   /**
    * Creates the client.
    *
-   * @param authenticator provides the secrets, which are the same for all members
+   * @param credentials the bearer tokens to try; none if the members ask for none
    */
   public PeerAdminClient(
-      PeerAddresses addresses, NodeHttpClient calls, AdminAuthenticator authenticator) {
+      PeerAddresses addresses, NodeHttpClient calls, Supplier<List<String>> credentials) {
     this.addresses = addresses;
     this.calls = calls;
-    this.authenticator = authenticator;
+    this.credentials = credentials;
   }
 
   @Override
@@ -59,7 +60,7 @@ public final class PeerAdminClient implements PeerReports {
     if (json.length > 0) {
       headers.put("Content-Type", "application/json");
     }
-    List<String> secrets = authenticator.secrets().values();
+    List<String> secrets = credentials.get();
     int next = 0;
     while (true) {
       if (!secrets.isEmpty()) {

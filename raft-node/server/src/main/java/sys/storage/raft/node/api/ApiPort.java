@@ -2,6 +2,7 @@ package sys.storage.raft.node.api;
 
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.HandlerType;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sys.storage.raft.node.fairness.Limit;
@@ -88,7 +89,7 @@ public final class ApiPort implements Drainable, AutoCloseable {
     RequestMetrics.watches(metrics.registry(), "http", watch::open);
     var streams = new StreamMetrics(metrics.registry());
 
-    var users = new RequestAuth(state, context.passwords(), context.tokens());
+    var users = new RequestAuth(state, context.passwords(), context.tokens(), context.entrance());
     var fastPath =
         new FastPathKvHandler(
             node, state, account.pool(Share.REQUESTS), gate, drain, metrics, store, users);
@@ -107,7 +108,7 @@ public final class ApiPort implements Drainable, AutoCloseable {
     port =
         HttpPort.open(
             "api",
-            context.bindAddress(),
+            context.entrance(),
             portNumber,
             new HttpPort.PortMemory(
                 account, Share.CONNECTIONS, Share.REQUESTS, users::holderAtOnce),
@@ -162,6 +163,10 @@ public final class ApiPort implements Drainable, AutoCloseable {
 
   public int port() {
     return port.port();
+  }
+
+  public List<String> routes() {
+    return port.routes();
   }
 
   @Override

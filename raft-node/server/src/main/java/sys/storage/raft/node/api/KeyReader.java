@@ -78,7 +78,7 @@ sealed interface KeyReader {
         return PageCodec.decode(store.query(new QueryRequest(caller, query, roomBytes)));
       } catch (EtcdFailure refused) {
         if (refused.reason() != EtcdFailure.Reason.RESPONSE_TOO_LARGE) {
-          throw RequestAuth.problem(ctx, refused);
+          throw RequestAuth.of(ctx).problem(ctx, refused);
         }
         // An earlier attempt may hold memory, and a request must not wait while it holds any.
         RequestMemory.of(ctx).giveBack();

@@ -3,7 +3,6 @@ package sys.storage.raft.node.command;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -21,6 +21,7 @@ import picocli.CommandLine.Spec;
 import sys.storage.raft.client.admin.AdminClient;
 import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.admin.EtcdMoveApi;
+import sys.storage.raft.node.backup.AdminSecretOptions;
 import sys.storage.raft.node.settings.NodeSettings;
 import sys.storage.raft.node.settings.PeerHosts;
 import sys.storage.raft.node.settings.Printable;
@@ -65,12 +66,7 @@ final class AdminConnection {
       description = "The members' admin port. RAFT_ADMIN_PORT; default 9090.")
   private int adminPort;
 
-  @Option(
-      names = "--admin-secrets",
-      paramLabel = "FILE",
-      defaultValue = "${env:RAFT_ADMIN_SECRETS:-}",
-      description = "Secrets of the admin API, one per line. RAFT_ADMIN_SECRETS.")
-  private String secretsFile = "";
+  @Mixin private AdminSecretOptions secretOptions = new AdminSecretOptions();
 
   @Option(
       names = "--tls-dir",
@@ -103,10 +99,7 @@ final class AdminConnection {
   int run(String failure, Task task) throws InterruptedException {
     check();
     try (HttpClient http = httpClient()) {
-      AdminSecrets secrets =
-          secretsFile.isEmpty()
-              ? AdminSecrets.NONE
-              : AdminSecrets.of(Files.readString(Path.of(secretsFile)));
+      AdminSecrets secrets = secretOptions.read();
       task.run(
           name -> new AdminClient(http, address(name), CALL_TIMEOUT, secrets),
           line -> spec.commandLine().getOut().println(Printable.of(line)),
@@ -115,7 +108,7 @@ final class AdminConnection {
     } catch (Steps.Failure e) {
       return fail(failure, String.valueOf(e.getMessage()));
     } catch (IOException | IllegalArgumentException e) {
-      return fail(failure, "cannot use --admin-secrets or --tls-dir: " + e);
+      return fail(failure, "cannot use --admin-secrets, root's password or --tls-dir:  " + e);
     }
   }
 

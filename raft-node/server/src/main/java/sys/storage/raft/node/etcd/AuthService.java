@@ -5,9 +5,11 @@ import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import sys.storage.raft.etcd.api.AuthDisableRequest;
@@ -46,6 +48,7 @@ import sys.storage.raft.etcd.api.AuthUserRevokeRoleResponse;
 import sys.storage.raft.etcd.api.AuthenticateRequest;
 import sys.storage.raft.etcd.api.AuthenticateResponse;
 import sys.storage.raft.etcd.api.Permission;
+import sys.storage.raft.node.entrance.InternalProtection;
 import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.remedy.Remedy;
@@ -76,6 +79,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   private final LinearizableQueryExecutor queries;
   private final CallerAuthenticator authenticator;
   private final CallPasswords passwords;
+  private final InternalProtection internal;
   private final SecureRandom random = new SecureRandom();
 
   AuthService(
@@ -83,7 +87,9 @@ final class AuthService extends AuthGrpc.AuthImplBase {
       CommandSubmitter commands,
       LinearizableQueryExecutor queries,
       CallerAuthenticator authenticator,
-      Passwords passwords) {
+      Passwords passwords,
+      InternalProtection internal) {
+    this.internal = internal;
     this.state = state;
     this.commands = commands;
     this.queries = queries;
@@ -104,6 +110,15 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
   @Override
   public void authEnable(AuthEnableRequest request, StreamObserver<AuthEnableResponse> out) {
+    Optional<String> objection =
+        internal.objectionToLogins().filter(_ -> !state.rights().accounts().enabled());
+    if (objection.isPresent()) {
+      out.onError(
+          Status.FAILED_PRECONDITION
+              .withDescription("etcdserver: " + objection.get())
+              .asRuntimeException());
+      return;
+    }
     byte[] key = new byte[TOKEN_KEY_BYTES];
     random.nextBytes(key);
     change(
@@ -118,12 +133,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   public void authDisable(AuthDisableRequest request, StreamObserver<AuthDisableResponse> out) {
     // The commands that follow this one in the log would be executed without any check.
     if (state.rights().isAuthRequired()) {
-      out.onError(
-          Status.FAILED_PRECONDITION
-              .withDescription(
-                  "etcdserver: this member requires authentication. "
-                      + Remedy.STOP_REQUIRING_AUTH.text())
-              .asRuntimeException());
+      out.onError(refusalToDisable());
       return;
     }
     change(
@@ -154,6 +164,18 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     } catch (EtcdFailure refused) {
       out.onError(EtcdErrors.of(refused));
     }
+  }
+
+  private StatusRuntimeException refusalToDisable() {
+    try {
+      state.rights().requireAdministrator(authenticator.caller());
+    } catch (EtcdFailure refused) {
+      return EtcdErrors.of(refused);
+    }
+    return Status.FAILED_PRECONDITION
+        .withDescription(
+            "etcdserver: this member requires authentication. " + Remedy.STOP_REQUIRING_AUTH.text())
+        .asRuntimeException();
   }
 
   @Override

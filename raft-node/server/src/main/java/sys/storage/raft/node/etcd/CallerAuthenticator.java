@@ -24,7 +24,7 @@ import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 import sys.storage.raft.node.state.read.ReadableRights;
 import sys.storage.raft.node.tls.CertificateUserNameExtractor;
 
-/** Identifies the user of a call by its token or, without a token, by the client certificate. */
+/** Identifies the user of a call by its token or, without a token, by its connection. */
 final class CallerAuthenticator implements ServerInterceptor {
 
   static final Metadata.Key<String> TOKEN = key("token");
@@ -41,6 +41,7 @@ final class CallerAuthenticator implements ServerInterceptor {
 
     private final Optional<String> token;
     private final Optional<SSLSession> session;
+    private final boolean trusted;
 
     /**
      * Whether the token passed an earlier check in the same call. Such a token does not expire
@@ -52,7 +53,8 @@ final class CallerAuthenticator implements ServerInterceptor {
     private final Supplier<Optional<String>> certifiedUser =
         Suppliers.memoize(this::userOfCertificate);
 
-    private Presented(Optional<String> token, Optional<SSLSession> session) {
+    private Presented(Optional<String> token, Optional<SSLSession> session, boolean trusted) {
+      this.trusted = trusted;
       this.token = token;
       this.session = session;
     }
@@ -92,18 +94,18 @@ final class CallerAuthenticator implements ServerInterceptor {
         Optional.ofNullable(headers.get(TOKEN))
             .or(() -> Optional.ofNullable(headers.get(AUTHORIZATION)))
             .map(it -> it.startsWith(BEARER) ? it.substring(BEARER.length()) : it);
-    // A forwarded call carries the forwarding member's certificate, not the user's.
+    // The connection of a forwarded call is the forwarding member's, not the user's.
+    boolean direct = !CallHeadersInterceptor.isForwarded();
     Optional<SSLSession> session =
-        CallHeadersInterceptor.isForwarded()
-            ? Optional.empty()
-            : tls.flatMap(it -> it.sessionOf(call.getAttributes()));
-    var shown = new Presented(token, session);
+        direct ? tls.flatMap(it -> it.sessionOf(call.getAttributes())) : Optional.empty();
+    boolean trusted = direct && ApiCall.current().connection().isTrusted();
+    var shown = new Presented(token, session, trusted);
     // A login claims its connection once it has shown who is calling.
     if (!call.getMethodDescriptor().equals(AuthGrpc.getAuthenticateMethod())
         || !state.rights().accounts().enabled()) {
       claim(call.getMethodDescriptor(), shown);
     }
-    return token.isEmpty() && session.isEmpty()
+    return token.isEmpty() && session.isEmpty() && !trusted
         ? next.startCall(call, headers)
         : Contexts.interceptCall(
             Context.current().withValue(PRESENTED, shown), call, headers, next);
@@ -165,7 +167,11 @@ final class CallerAuthenticator implements ServerInterceptor {
       shown.wasGood = true;
       return caller;
     }
-    return shown.certifiedUser.get().map(accounts::certifiedCaller).orElse(Caller.ANONYMOUS);
+    return shown
+        .certifiedUser
+        .get()
+        .map(accounts::certifiedCaller)
+        .orElseGet(() -> shown.trusted ? accounts.caller(Accounts.ROOT) : Caller.ANONYMOUS);
   }
 
   /**

@@ -112,7 +112,13 @@ public final class EtcdPort implements Drainable, AutoCloseable {
         data.guardedWith(
             new ClusterService(data.self, data.queries, context.addresses(), context.tls()),
             new MaintenanceService(state, data.self, store, context.alarms(), authenticator),
-            new AuthService(state, data.commands, data.queries, authenticator, context.passwords()),
+            new AuthService(
+                state,
+                data.commands,
+                data.queries,
+                authenticator,
+                context.passwords(),
+                context.internal()),
             new LockService(queue, queueKeys),
             new ElectionService(state, queue, queueKeys, authenticator),
             new InspectionService(state, store, context.usage(), context.log()),
@@ -128,6 +134,7 @@ public final class EtcdPort implements Drainable, AutoCloseable {
     var server =
         new EtcdServer(
             address,
+            context.entrance(),
             threads,
             new EtcdServer.Api(services, callMetrics, context.clientLog(), pages),
             context.gate()::whenOpen,

@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import jdk.net.ExtendedSocketOptions;
 import sys.storage.raft.node.clientlog.ClientLog;
+import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.gateway.Gateway;
 import sys.storage.raft.node.gateway.Pages;
 import sys.storage.raft.node.http.ClientQuota;
@@ -70,6 +71,7 @@ final class EtcdServer extends Server implements Drainable {
   private static final int KEEPALIVE_SECONDS = 30;
 
   private final InetSocketAddress address;
+  private final Entrance entrance;
   private final EventLoopGroup loop;
   private final List<ServerServiceDefinition> services;
   private final ClientQuota quota;
@@ -98,6 +100,7 @@ final class EtcdServer extends Server implements Drainable {
    */
   EtcdServer(
       InetSocketAddress address,
+      Entrance entrance,
       EventLoopGroup loop,
       Api api,
       Executor gate,
@@ -105,6 +108,7 @@ final class EtcdServer extends Server implements Drainable {
       ClientQuota quota,
       Optional<OptionalTlsNegotiator> tls) {
     this.address = address;
+    this.entrance = entrance;
     this.loop = loop;
     this.services = api.services();
     this.quota = quota;
@@ -177,10 +181,10 @@ final class EtcdServer extends Server implements Drainable {
     connection.config().setAllocator(BUFFERS);
     connections.add(connection);
     accepted.incrementAndGet();
+    var admitted = new ClientConnection(connection, slot.get(), calls.account(), entrance);
     Attributes client =
         Attributes.newBuilder()
-            .set(
-                ClientConnection.KEY, new ClientConnection(connection, slot.get(), calls.account()))
+            .set(ClientConnection.KEY, admitted)
             .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, remote)
             .set(Grpc.TRANSPORT_ATTR_LOCAL_ADDR, connection.localAddress())
             .build();
@@ -189,7 +193,7 @@ final class EtcdServer extends Server implements Drainable {
         .addLast(
             new ProtocolSwitch(
                 () -> gateway.serve(connection, client), () -> http2.serve(connection, client)));
-    tls.ifPresent(it -> it.take(connection));
+    tls.ifPresent(it -> it.take(connection, admitted));
   }
 
   /** Call this periodically on the event loop. */

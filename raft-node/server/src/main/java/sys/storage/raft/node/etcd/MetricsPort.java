@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import sys.storage.raft.node.clientlog.ClientLog;
+import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.fairness.Limit;
 import sys.storage.raft.node.gateway.HealthIndicators;
 import sys.storage.raft.node.gateway.MonitoringEndpoints;
@@ -71,6 +72,7 @@ public final class MetricsPort implements AutoCloseable {
    */
   public MetricsPort(
       InetSocketAddress address,
+      Entrance entrance,
       Health health,
       NodeMetrics metrics,
       ClientLog clientLog,
@@ -84,6 +86,7 @@ public final class MetricsPort implements AutoCloseable {
     server =
         new EtcdServer(
             address,
+            entrance,
             loop,
             new EtcdServer.Api(
                 List.of(), new CallMetrics(metrics.registry(), List.of()), clientLog, pages),

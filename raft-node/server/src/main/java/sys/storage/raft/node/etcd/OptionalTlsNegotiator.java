@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
+import sys.storage.raft.node.rpc.ClientConnection;
 import sys.storage.raft.node.rpc.SlowClients;
 import sys.storage.raft.node.tls.CallerKind;
 import sys.storage.raft.node.tls.NodeTls;
@@ -59,8 +60,8 @@ final class OptionalTlsNegotiator {
   }
 
   /** Sets up a connection from which nothing has been read yet. */
-  void take(Channel connection) {
-    connection.pipeline().addFirst(new TlsDetector());
+  void take(Channel connection, ClientConnection client) {
+    connection.pipeline().addFirst(new TlsDetector(client));
   }
 
   /** Returns the TLS session of a call's connection, or empty for plain text. */
@@ -95,6 +96,17 @@ final class OptionalTlsNegotiator {
     var _ = connection.closeFuture().addListener(_ -> connections.remove(connection));
   }
 
+  private void admitPlainText(Channel connection, ClientConnection client) {
+    if (client.isTrusted()) {
+      return;
+    }
+    if (node.isRequired()) {
+      client.refuseForLackOfTls();
+    } else {
+      keep(plain, connection);
+    }
+  }
+
   private SslHandler secure(Channel connection) {
     if (!node.asksClients()) {
       keep(unasked, connection);
@@ -121,6 +133,12 @@ final class OptionalTlsNegotiator {
 
   private final class TlsDetector extends ChannelInboundHandlerAdapter {
 
+    private final ClientConnection client;
+
+    private TlsDetector(ClientConnection client) {
+      this.client = client;
+    }
+
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
       var _ =
@@ -145,12 +163,8 @@ final class OptionalTlsNegotiator {
       Channel connection = context.channel();
       if (bytes.getByte(bytes.readerIndex()) == HANDSHAKE) {
         context.pipeline().replace(this, "tls", secure(connection));
-      } else if (node.isRequired()) {
-        bytes.release();
-        SlowClients.disconnect(context.channel());
-        return;
       } else {
-        keep(plain, connection);
+        admitPlainText(connection, client);
         context.pipeline().remove(this);
       }
       // This handler has left the pipeline. The bytes go to the TLS handler that replaced it or,

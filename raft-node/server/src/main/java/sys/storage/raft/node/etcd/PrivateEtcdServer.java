@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.clientlog.ClientLog;
+import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.fairness.Limit;
 import sys.storage.raft.node.gateway.Pages;
 import sys.storage.raft.node.http.ClientQuota;
@@ -51,6 +52,7 @@ public final class PrivateEtcdServer implements AutoCloseable {
     server =
         new EtcdServer(
             new InetSocketAddress(0),
+            Entrance.LOOPBACK,
             loop,
             new EtcdServer.Api(
                 services,

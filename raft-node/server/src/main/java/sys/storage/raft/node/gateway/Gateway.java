@@ -48,9 +48,8 @@ import sys.storage.raft.node.rpc.TooManyRequests;
  * /v3/kv/rangestream}.
  *
  * <p>A browser sends its token as the WebSocket protocols {@code Bearer, TOKEN}. Unlike etcd's
- * gateway, this one ignores the cookie {@code token}, because any page could make the browser send
- * it. It accepts a client certificate as an identity, but for the same reason not from a page of
- * another origin.
+ * gateway, this one ignores the cookie {@code token}, refuses the pages of other websites, and
+ * accepts a client certificate as an identity.
  *
  * <p>Lua writes numbers with 14 digits. If a longer {@code start_revision} has that form, the watch
  * starts at the lowest revision that the client can have meant, and may repeat up to 100 revisions.

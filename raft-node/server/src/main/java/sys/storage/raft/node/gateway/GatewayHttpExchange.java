@@ -39,12 +39,6 @@ public final class GatewayHttpExchange {
   static final String TEXT = "text/plain; charset=utf-8";
   static final String JSON = "application/json";
 
-  /** CORS allows every origin, as in etcd. */
-  private static final String ORIGINS = "*";
-
-  private static final String METHODS = "POST, GET, OPTIONS, PUT, DELETE";
-  private static final String HEADERS = "accept, content-type, authorization";
-
   /**
    * Observes the client's connection during a response. The methods run on the connection's event
    * loop, except that {@link #listen} calls {@link #onGone} directly if the connection is already
@@ -244,13 +238,9 @@ public final class GatewayHttpExchange {
 
   private void complete(HttpResponse answer, Optional<String> type, String... more) {
     HttpHeaders headers = answer.headers();
-    headers
-        .set(HttpHeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN, ORIGINS)
-        .set(HttpHeaderNames.ACCESS_CONTROL_ALLOW_METHODS, METHODS)
-        .set(HttpHeaderNames.ACCESS_CONTROL_ALLOW_HEADERS, HEADERS)
-        .set(
-            HttpHeaderNames.DATE,
-            DateTimeFormatter.RFC_1123_DATE_TIME.format(ZonedDateTime.now(ZoneOffset.UTC)));
+    headers.set(
+        HttpHeaderNames.DATE,
+        DateTimeFormatter.RFC_1123_DATE_TIME.format(ZonedDateTime.now(ZoneOffset.UTC)));
     if (isLast.getAsBoolean()) {
       HttpUtil.setKeepAlive(answer, false);
     }

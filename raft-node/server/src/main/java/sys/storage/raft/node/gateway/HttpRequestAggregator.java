@@ -27,6 +27,7 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import sys.storage.raft.node.memory.Spool;
 import sys.storage.raft.node.rpc.CallRegistry;
+import sys.storage.raft.node.rpc.ClientConnection;
 import sys.storage.raft.node.rpc.Http2Streams;
 import sys.storage.raft.node.rpc.RequestWeight;
 import sys.storage.raft.node.rpc.TooManyRequests;
@@ -156,11 +157,7 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
         return;
       }
       if (message instanceof HttpRequest head) {
-        gateway
-            .duplexRoute(head)
-            .ifPresentOrElse(
-                route -> beginDuplex(context, head, route),
-                () -> coming = Optional.of(new Coming(head, port.account().newSpool())));
+        begin(context, head);
       }
       if (message instanceof HttpContent part && duplex.isPresent()) {
         duplex.get().receive(part);
@@ -172,6 +169,19 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
       }
     } finally {
       ReferenceCountUtil.release(message);
+    }
+  }
+
+  private void begin(ChannelHandlerContext context, HttpRequest head) {
+    Optional<Status> refusal = ClientConnection.of(client).refusal(head.headers());
+    Optional<Routes.Route> route =
+        refusal.isPresent() ? Optional.empty() : gateway.duplexRoute(head);
+    if (route.isPresent()) {
+      beginDuplex(context, head, route.get());
+    } else {
+      var request = new Coming(head, port.account().newSpool());
+      request.refusal = refusal;
+      coming = Optional.of(request);
     }
   }
 

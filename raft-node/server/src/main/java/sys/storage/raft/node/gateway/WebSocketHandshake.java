@@ -17,8 +17,6 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
-import io.netty.handler.ssl.SslHandler;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import sys.storage.raft.node.gateway.Routes.Route;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
@@ -60,30 +58,10 @@ final class WebSocketHandshake {
           exchange,
           Status.INVALID_ARGUMENT.withDescription(
               "a WebSocket needs Sec-WebSocket-Key and Sec-WebSocket-Version: 13"));
-    } else if (isOfAnotherOrigin(headers) && hasCertificate(exchange.connection())) {
-      // CORS keeps other pages from using the browser's certificate, but does not cover WebSockets.
-      Gateway.refuse(
-          exchange,
-          Status.PERMISSION_DENIED.withDescription(
-              "a page of another origin may not use a client certificate"));
     } else if (!memory.tryCharge(CONNECTION_BYTES, MemoryAccount.LONG_LIVED_FILL)) {
       Gateway.refuse(exchange, TooManyRequests.because(memory.refusal()));
     } else {
       upgrade(exchange, port, route);
-    }
-  }
-
-  private static boolean isOfAnotherOrigin(HttpHeaders headers) {
-    String origin = headers.get(HttpHeaderNames.ORIGIN);
-    return origin != null && !origin.endsWith("://" + headers.get(HttpHeaderNames.HOST));
-  }
-
-  private static boolean hasCertificate(Channel connection) {
-    SslHandler tls = connection.pipeline().get(SslHandler.class);
-    try {
-      return tls != null && tls.engine().getSession().getPeerCertificates().length > 0;
-    } catch (SSLPeerUnverifiedException _) {
-      return false;
     }
   }
 

@@ -3,8 +3,9 @@ package sys.storage.raft.node.http;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
-import java.util.Optional;
-import java.util.function.Supplier;
+import sys.storage.raft.client.admin.RootPassword;
+import sys.storage.raft.node.entrance.Entrance;
+import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.tls.CertificateUserNameExtractor;
 
 /** What a request on the client port presents to identify its user. */
@@ -23,19 +24,22 @@ sealed interface Credentials {
 
   record Password(String user, String password) implements Credentials {}
 
-  /** Reads an {@code Authorization} header. The certificate counts only without that header. */
-  static Credentials of(
-      Optional<String> authorization, Supplier<Optional<X509Certificate>> certificate) {
-    if (authorization.isEmpty()) {
-      return certificate
-          .get()
-          .flatMap(shown -> CertificateUserNameExtractor.of(shown.getSubjectX500Principal()))
-          .<Credentials>map(Certificate::new)
-          .orElseGet(None::new);
-    }
-    String shown = authorization.get();
+  /** See {@link Entrance#trusts}. */
+  record TrustedConnection() implements Credentials {}
+
+  static Credentials of(X509Certificate certificate) {
+    return CertificateUserNameExtractor.of(certificate.getSubjectX500Principal())
+        .<Credentials>map(Certificate::new)
+        .orElseGet(None::new);
+  }
+
+  /** Reads an {@code Authorization} header. */
+  static Credentials of(String shown) {
     if (shown.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
-      return new Token(shown.substring(BEARER.length()));
+      String token = shown.substring(BEARER.length());
+      return RootPassword.inSecret(token)
+          .<Credentials>map(root -> new Password(Accounts.ROOT, root.text()))
+          .orElseGet(() -> new Token(token));
     }
     return shown.regionMatches(true, 0, BASIC, 0, BASIC.length())
         ? basic(shown.substring(BASIC.length()).strip())

@@ -24,12 +24,23 @@ public enum HttpRoute {
   EVENTS("/events", Trait.STAYS, Trait.ABOUT_THE_NODE, Trait.WITHOUT_USER),
   /** The usage report of the web page, which takes at least a second. */
   USAGE("/usage", Trait.STAYS, Trait.ABOUT_THE_NODE),
-  HEALTH("/health", Trait.HEALTH_CHECK, Trait.ABOUT_THE_NODE, Trait.WITHOUT_USER),
-  LIVE("/health/live", Trait.HEALTH_CHECK, Trait.ABOUT_THE_NODE, Trait.WITHOUT_USER),
-  READY("/health/ready", Trait.HEALTH_CHECK, Trait.ABOUT_THE_NODE, Trait.WITHOUT_USER),
+  HEALTH(
+      "/health", Trait.HEALTH_CHECK, Trait.ABOUT_THE_NODE, Trait.WITHOUT_USER, Trait.WITHOUT_TLS),
+  LIVE(
+      "/health/live",
+      Trait.HEALTH_CHECK,
+      Trait.ABOUT_THE_NODE,
+      Trait.WITHOUT_USER,
+      Trait.WITHOUT_TLS),
+  READY(
+      "/health/ready",
+      Trait.HEALTH_CHECK,
+      Trait.ABOUT_THE_NODE,
+      Trait.WITHOUT_USER,
+      Trait.WITHOUT_TLS),
   STATUS("/status", Trait.ABOUT_THE_NODE, Trait.WITHOUT_USER),
   METRICS("/metrics", Trait.ABOUT_THE_NODE, Trait.WITHOUT_USER),
-  STATE("/state", Trait.WITHOUT_USER),
+  STATE("/state", Trait.WITHOUT_USER, Trait.WITHOUT_TLS),
   OPERATE_DATA("/operate_data"),
   GET_ALL_DATA("/get_all_data"),
   /** Committed log entries, for a standby cluster. */
@@ -55,6 +66,8 @@ public enum HttpRoute {
     ABOUT_THE_NODE,
     /** Requests that need no user even when authentication is enabled. */
     WITHOUT_USER,
+    /** Requests that need neither TLS nor a certificate, which kubelets and plain curl lack. */
+    WITHOUT_TLS,
     /** Requests that last until the client disconnects, and so must not occupy a pooled thread. */
     STAYS,
     /** Requests that are upgraded to WebSockets, and so have no ordinary HTTP response. */

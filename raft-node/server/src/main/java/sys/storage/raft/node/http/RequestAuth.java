@@ -11,12 +11,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
-import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.server.Request;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.kv.KvHeaders;
 import sys.storage.raft.node.clientlog.ClientLog;
+import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.fairness.Holder;
 import sys.storage.raft.node.http.HttpRoute.Trait;
 import sys.storage.raft.node.login.Passwords;
@@ -43,8 +44,10 @@ public final class RequestAuth {
   private final ReadableRights state;
   private final Passwords passwords;
   private final Tokens tokens;
+  private final Entrance entrance;
 
-  public RequestAuth(ReadableRights state, Passwords passwords, Tokens tokens) {
+  public RequestAuth(ReadableRights state, Passwords passwords, Tokens tokens, Entrance entrance) {
+    this.entrance = entrance;
     this.state = state;
     this.tokens = tokens;
     this.passwords = passwords;
@@ -139,17 +142,26 @@ public final class RequestAuth {
 
   /** Captures a request's credentials, without checking them. */
   public RequestLogin login(Request request) {
-    HttpFields headers = request.getHeaders();
     Credentials credentials =
-        Credentials.of(
-            Optional.ofNullable(headers.get(HttpHeader.AUTHORIZATION)),
-            // A forwarded request carries the forwarding member's certificate, not the user's.
-            () ->
-                headers.contains(KvHeaders.FORWARDED)
-                    ? Optional.empty()
-                    : ClientCertificates.of(request));
+        Optional.ofNullable(request.getHeaders().get(HttpHeader.AUTHORIZATION))
+            .map(Credentials::of)
+            .orElseGet(() -> ofConnection(request));
     var client = (InetSocketAddress) request.getConnectionMetaData().getRemoteSocketAddress();
     return new RequestLogin(passwords, tokens, client, credentials);
+  }
+
+  private Credentials ofConnection(Request request) {
+    // The connection of a forwarded request is the forwarding member's, not the user's.
+    if (request.getHeaders().contains(KvHeaders.FORWARDED)) {
+      return new Credentials.None();
+    }
+    ConnectionMetaData ends = request.getConnectionMetaData();
+    return ClientCertificates.of(request)
+        .map(Credentials::of)
+        .orElseGet(() ->
+            entrance.trusts(ends.getRemoteSocketAddress(), ends.getLocalSocketAddress())
+                ? new Credentials.TrustedConnection()
+                : new Credentials.None());
   }
 
   /**
@@ -239,7 +251,7 @@ public final class RequestAuth {
   }
 
   /** Translates a refused login or permission for an HTTP client. */
-  public static ProblemException problem(Context ctx, EtcdFailure refused) {
+  public ProblemException problem(Context ctx, EtcdFailure refused) {
     return switch (refused.reason()) {
       case PERMISSION_DENIED ->
           ProblemException.forbidden(
@@ -249,10 +261,12 @@ public final class RequestAuth {
           ProblemException.retryLater(
               Problem.OVERLOADED, "Overloaded", "too many logins are waiting: retry later");
       case USER_EMPTY ->
-          ProblemException.loginRequired("this cluster requires a user name and password");
+          ProblemException.loginRequired(
+              "this cluster requires a user name and password. " + entrance.loginAdvice());
       default ->
           ProblemException.loginRequired(
-              "the user name or password is wrong, or the token has expired");
+              "the user name or password is wrong, or the token has expired. "
+                  + entrance.loginAdvice());
     };
   }
 

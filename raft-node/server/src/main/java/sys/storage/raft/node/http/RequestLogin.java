@@ -48,6 +48,7 @@ public final class RequestLogin {
       case Credentials.None _ -> Caller.ANONYMOUS;
       case Credentials.Malformed _ -> throw new EtcdFailure(Reason.AUTH_FAILED);
       case Credentials.Certificate(String user) -> accounts.certifiedCaller(user);
+      case Credentials.TrustedConnection _ -> accounts.caller(Accounts.ROOT);
       case Credentials.Token(String token) -> byToken(accounts, token);
       case Credentials.Password(String user, String password) ->
           byPassword(accounts, user, password);

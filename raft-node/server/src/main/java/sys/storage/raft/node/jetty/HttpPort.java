@@ -3,16 +3,20 @@ package sys.storage.raft.node.jetty;
 import io.javalin.Javalin;
 import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;
+import io.javalin.router.InternalRouter;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.Drainable;
 import sys.storage.raft.node.http.ProblemRenderer;
@@ -27,9 +31,8 @@ import sys.storage.raft.node.tls.PortTls;
  * A listening HTTP port. Each port has its own threads and connection quota, so that the clients of
  * one port cannot starve another port.
  *
- * <p>On its way to a route, a request passes {@link RequestIntakeHandler}, {@link
- * TlsRequirementHandler}, {@link FastPathHandler} and {@link RegularPathHandler}, in this order.
- * The second and the third are optional.
+ * <p>On its way to a route, a request passes {@link RequestIntakeHandler}, {@link EntranceHandler},
+ * {@link FastPathHandler} and {@link RegularPathHandler}, in this order. The third is optional.
  */
 public final class HttpPort implements Drainable, AutoCloseable {
 
@@ -84,11 +87,11 @@ public final class HttpPort implements Drainable, AutoCloseable {
    * Opens an internal port, whose requests use memory that clients cannot take.
    *
    * @param connections how many connections may be open at once
-   * @see #open(String, String, int, PortMemory, ClientQuota, Optional, Optional, Consumer)
+   * @see #open(String, Entrance, int, PortMemory, ClientQuota, Optional, Optional, Consumer)
    */
   public static HttpPort open(
       String name,
-      String bindAddress,
+      Entrance entrance,
       int port,
       MemoryAccount account,
       int connections,
@@ -96,7 +99,7 @@ public final class HttpPort implements Drainable, AutoCloseable {
       Consumer<JavalinConfig> routes) {
     return open(
         name,
-        bindAddress,
+        entrance,
         port,
         new PortMemory(account, Share.ADMIN, Share.ADMIN, RequestHolders.NONE),
         ClientQuota.shared(connections),
@@ -115,7 +118,7 @@ public final class HttpPort implements Drainable, AutoCloseable {
    */
   public static HttpPort open(
       String name,
-      String bindAddress,
+      Entrance entrance,
       int port,
       PortMemory memory,
       ClientQuota quota,
@@ -153,7 +156,7 @@ public final class HttpPort implements Drainable, AutoCloseable {
                     .orElse(limit));
             connector.addBean(rate);
             server.insertHandler(gate);
-            connector.setHost(bindAddress);
+            connector.setHost(entrance.bindAddress());
             connector.setPort(port);
             connector.setAcceptQueueSize(ACCEPT_QUEUE);
             return connector;
@@ -183,9 +186,8 @@ public final class HttpPort implements Drainable, AutoCloseable {
           routes.accept(config);
           config.jetty.modifyServer(server -> server.insertHandler(regular));
           quick.ifPresent(route -> config.jetty.modifyServer(server -> insert(route, server)));
-          tls.ifPresent(it ->
-              config.jetty.modifyServer(
-                  server -> server.insertHandler(new TlsRequirementHandler(it))));
+          config.jetty.modifyServer(
+              server -> server.insertHandler(new EntranceHandler(entrance, tls)));
         });
     javalin.start();
     return new HttpPort(javalin, gate);
@@ -208,6 +210,19 @@ public final class HttpPort implements Drainable, AutoCloseable {
   /** Returns the port that is actually bound. */
   public int port() {
     return port;
+  }
+
+  /** Returns the method and the path of each route. */
+  public List<String> routes() {
+    InternalRouter router = javalin.unsafe.internalRouter;
+    return Stream.concat(
+            router.allHttpHandlers().stream()
+                .map(route -> route.endpoint)
+                .filter(route -> route.method.isHttpMethod())
+                .map(route -> route.method.name() + " " + route.path),
+            router.allWsHandlers().stream().map(route -> "GET " + route.getPath()))
+        .distinct()
+        .toList();
   }
 
   @Override

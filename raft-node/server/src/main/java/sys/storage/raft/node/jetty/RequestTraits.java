@@ -19,13 +19,18 @@ final class RequestTraits {
         && HttpRoute.has(canonicalPath(request), Trait.WEB_SOCKET);
   }
 
-  /**
-   * Uses the raw path, as routing does: {@code /kv/../health} names a key and is not a health
-   * check.
-   */
   static boolean isHealthCheck(Request request) {
+    return HttpRoute.has(rawPath(request), Trait.HEALTH_CHECK);
+  }
+
+  static boolean needsNoTls(Request request) {
+    return HttpRoute.has(rawPath(request), Trait.WITHOUT_TLS);
+  }
+
+  /** Routing uses the raw path too: {@code /kv/../health} names a key and is no health check. */
+  private static String rawPath(Request request) {
     // The path is null in a CONNECT request.
-    return HttpRoute.has(String.valueOf(request.getHttpURI().getPath()), Trait.HEALTH_CHECK);
+    return String.valueOf(request.getHttpURI().getPath());
   }
 
   static boolean stays(Request request) {

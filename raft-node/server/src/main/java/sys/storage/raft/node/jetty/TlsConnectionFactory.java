@@ -25,7 +25,7 @@ import sys.storage.raft.node.tls.VerifyingEngine;
  * Accepts TLS connections, and detects plain-text connections on the same port. A plain-text
  * connection is closed if the node currently requires TLS. The exception is a port that kubelets
  * probe, because their health checks use plain text. On such a port the connection is accepted, and
- * {@link TlsRequirementHandler} checks each request instead.
+ * {@link EntranceHandler} checks each request instead.
  */
 final class TlsConnectionFactory extends DetectorConnectionFactory {
 

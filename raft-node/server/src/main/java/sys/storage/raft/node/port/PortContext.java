@@ -3,6 +3,8 @@ package sys.storage.raft.node.port;
 import java.util.Optional;
 import sys.storage.raft.node.admin.ClusterAlarms;
 import sys.storage.raft.node.clientlog.ClientLog;
+import sys.storage.raft.node.entrance.Entrance;
+import sys.storage.raft.node.entrance.InternalProtection;
 import sys.storage.raft.node.export.LogWitness;
 import sys.storage.raft.node.http.StartupGate;
 import sys.storage.raft.node.login.Passwords;
@@ -35,4 +37,5 @@ public record PortContext(
     Optional<NodeTls> tls,
     NodeMetrics metrics,
     MemoryAccount account,
-    String bindAddress) {}
+    Entrance entrance,
+    InternalProtection internal) {}

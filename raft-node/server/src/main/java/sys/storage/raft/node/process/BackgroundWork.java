@@ -2,13 +2,16 @@ package sys.storage.raft.node.process;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import sys.storage.raft.client.admin.RootPassword;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.admin.ClusterAlarms;
 import sys.storage.raft.node.admin.SplitRestoreDetector;
 import sys.storage.raft.node.admin.StateDivergenceDetector;
 import sys.storage.raft.node.adminapi.PeerAdminClient;
+import sys.storage.raft.node.adminapi.RootPasswordKeeper;
 import sys.storage.raft.node.http.StartupGate;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.member.RaftNode;
@@ -26,6 +29,7 @@ final class BackgroundWork implements AutoCloseable {
   private final CatchUp catchUp;
   private final ClusterAlarms alarms;
   private final List<PeriodicCheck> checks;
+  private final Optional<PeriodicCheck> rootPasswordCheck;
   private final UnsafeModeWarningLogger warning;
   private volatile Peers peers = new Peers(Configuration.EMPTY, List.of(), List.of());
 
@@ -36,7 +40,11 @@ final class BackgroundWork implements AutoCloseable {
 
   /** Starts the work. The engine must be running. */
   BackgroundWork(
-      Engine engine, SplitRestoreDetector split, Holdings holdings, BooleanSupplier rehearsing) {
+      Engine engine,
+      SplitRestoreDetector split,
+      Holdings holdings,
+      Optional<RootPassword> rootPassword,
+      BooleanSupplier rehearsing) {
     this.engine = engine;
     RaftNode node = engine.node;
     MemberOptions options = engine.options;
@@ -66,6 +74,10 @@ final class BackgroundWork implements AutoCloseable {
             PeriodicCheck.whenDue("split-restore", CHECK_INTERVAL, split::isDue, split::check),
             PeriodicCheck.every(CHECK_INTERVAL, this::keepLinks),
             PeriodicCheck.every(rarely, holdings::warn));
+    rootPasswordCheck =
+        rootPassword
+            .map(it -> new RootPasswordKeeper(it, engine.root, engine.standby.cluster()))
+            .map(it -> PeriodicCheck.whenDue("root-password", CHECK_INTERVAL, it::isDue, it::set));
     warning = UnsafeModeWarningLogger.start(options.safetyMode());
   }
 
@@ -103,6 +115,7 @@ final class BackgroundWork implements AutoCloseable {
     catchUp.close();
     engine.levels.close();
     checks.forEach(PeriodicCheck::close);
+    rootPasswordCheck.ifPresent(PeriodicCheck::close);
     engine.standby.close();
     warning.close();
   }

@@ -73,6 +73,7 @@ record ClientPorts(
             : Optional.of(
                 new MetricsPort(
                     new InetSocketAddress(settings.bindAddress, settings.metricsPort),
+                    context.entrance(),
                     new MetricsPort.Health(
                         etcd.orElseThrow(), api::livenessProblem, api::readinessProblem),
                     engine.metrics,

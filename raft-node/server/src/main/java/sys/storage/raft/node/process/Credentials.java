@@ -30,7 +30,7 @@ record Credentials(Optional<NodeTls> tls, AdminAuthenticator admin, ClusterClock
         directory.isPresent()
             ? Optional.of(NodeTls.open(directory.get(), clock))
             : Optional.empty(),
-        new AdminAuthenticator(settings.adminSecrets()),
+        new AdminAuthenticator(settings.adminSecrets(), settings.rootPassword),
         clock);
   }
 

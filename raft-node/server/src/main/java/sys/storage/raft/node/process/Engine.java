@@ -14,10 +14,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.admin.FeatureLevelUpgrader;
+import sys.storage.raft.node.adminapi.AdminAuthenticator;
 import sys.storage.raft.node.adminapi.PeerAdminClient;
 import sys.storage.raft.node.adminapi.RootAccount;
 import sys.storage.raft.node.clock.ClockProbe;
 import sys.storage.raft.node.directory.DataDirectory;
+import sys.storage.raft.node.entrance.InternalProtection;
 import sys.storage.raft.node.export.ArchiveSource;
 import sys.storage.raft.node.fault.MemberFaultInjector;
 import sys.storage.raft.node.jetty.NodeHttpClient;
@@ -33,11 +35,13 @@ import sys.storage.raft.node.member.Scheduler;
 import sys.storage.raft.node.member.ThreadLanes;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.query.QueryExecutor;
+import sys.storage.raft.node.settings.Exposure;
 import sys.storage.raft.node.settings.NodeSettings;
 import sys.storage.raft.node.standby.MemberClusterAccess;
 import sys.storage.raft.node.standby.StandbyFiles;
 import sys.storage.raft.node.standbylink.StandbyLink;
 import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.Tokens;
 import sys.storage.raft.node.state.history.HistoryPins;
 import sys.storage.raft.node.state.history.HistoryRetention;
@@ -50,6 +54,7 @@ import sys.storage.raft.node.telemetry.NodeMetrics;
 import sys.storage.raft.node.telemetry.StandbyMetrics;
 import sys.storage.raft.node.telemetry.Telemetry;
 import sys.storage.raft.node.telemetry.TraceFile;
+import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.transport.CopiedMemberGuard;
 import sys.storage.raft.node.transport.PeerAddresses;
 import sys.storage.raft.node.transport.PeerSecretRequirement;
@@ -68,6 +73,7 @@ final class Engine implements AutoCloseable {
   final StandbyFiles standbyFiles;
   final NodeMetrics metrics;
   final MemoryAccount account;
+  final InternalProtection internal;
   final PeerSecretRequirement peerSecret;
   final PeerTransport transport;
   final Consumer<List<Message>> send;
@@ -83,6 +89,7 @@ final class Engine implements AutoCloseable {
   final SafetyViolations violations = new SafetyViolations();
   final ArchiveSource archive = new ArchiveSource();
   private final KeyValueState state;
+  private final AdminAuthenticator admin;
 
   /** Connects the components. The member does not run until {@link #start}. */
   Engine(
@@ -96,6 +103,7 @@ final class Engine implements AutoCloseable {
     this.directory = directory;
     this.options = options;
     this.faults = faults;
+    this.admin = credentials.admin();
     node = new RaftNode(directory, options);
     addresses = new AdvertisingPeerAddresses(hosts, node, settings.advertisedUrls());
     standbyFiles = new StandbyFiles(directory.root());
@@ -112,9 +120,17 @@ final class Engine implements AutoCloseable {
     }
     metrics = new NodeMetrics(node, state, options.safetyMode());
     account = MemoryAccount.ofThisProcess(directory.root());
+    var exposure = new Exposure(settings);
+    internal =
+        new InternalProtection(
+            exposure.hasSecret(), exposure.isReachable(), credentials.tls(), node, state);
     peerSecret =
         new PeerSecretRequirement(
-            directory, settings.adminSecrets().isPresent(), credentials.admin()::secrets);
+            directory,
+            exposure.hasSecret(),
+            credentials.admin()::secrets,
+            credentials.admin().guesses(),
+            internal::refusesPeers);
     Consumer<Message> receive = node::receive;
     // The store sends through the transport, and answers the requests that the transport receives.
     var answering = new CompletableFuture<Store>();
@@ -134,9 +150,9 @@ final class Engine implements AutoCloseable {
     Consumer<List<Message>> network = transport::send;
     send = faults.map(injected -> injected.sending(network)).orElse(network);
     calls = new NodeHttpClient(credentials.tls());
-    reports = new PeerAdminClient(addresses, calls, credentials.admin());
-    clocks = new ClockProbe(credentials.clock(), reports);
     tokens = new Tokens(() -> state.secret().keyPrefix(), credentials.clock()::millis);
+    reports = new PeerAdminClient(addresses, calls, this::adminCredentials);
+    clocks = new ClockProbe(credentials.clock(), reports);
     tokenUses = new TokenExchange(tokens, reports, credentials.clock());
     levels =
         new FeatureLevelUpgrader(
@@ -153,8 +169,23 @@ final class Engine implements AutoCloseable {
     root = new RootAccount(state, store);
     standby =
         new StandbyLink(
-            new MemberClusterAccess(node, state, store, levels::areSupported, options.stateBytes()),
+            new MemberClusterAccess(
+                node,
+                state,
+                store,
+                levels::areSupported,
+                options.stateBytes(),
+                () -> credentials.tls().filter(NodeTls::isRequired).isPresent()),
             standbyFiles);
+  }
+
+  /** Without a secret, the other members ask for root's login as soon as there are users. */
+  List<String> adminCredentials() {
+    List<String> secrets = admin.secrets().values();
+    Accounts accounts = state.rights().accounts();
+    return secrets.isEmpty() && accounts.enabled()
+        ? List.of(tokens.sign(accounts, accounts.caller(Accounts.ROOT)))
+        : secrets;
   }
 
   /** Recovers the member from its data directory, and lets it run. */

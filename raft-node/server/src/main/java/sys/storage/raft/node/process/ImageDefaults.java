@@ -1,12 +1,12 @@
 package sys.storage.raft.node.process;
 
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Predicate;
+import sys.storage.raft.node.settings.Exposure;
 import sys.storage.raft.node.settings.NodeSettings;
 
 /** The settings that differ for a member in a container of the image. */
@@ -45,8 +45,7 @@ public final class ImageDefaults {
 
   /** Explains why a published port would not answer. */
   public static Optional<String> warning(NodeSettings settings) {
-    InetAddress bound = new InetSocketAddress(settings.bindAddress, 0).getAddress();
-    return bound != null && bound.isLoopbackAddress()
+    return !new Exposure(settings).isReachable()
         ? Optional.of(
             "the member listens only on its container's loopback, so published ports and other containers cannot reach it: add --bind-address=0.0.0.0")
         : Optional.empty();

@@ -36,7 +36,7 @@ record InternalPorts(HttpPort peer, AdminPort admin, PeerSecretRequirement peerS
             member -> engine.addresses.admin(member).toString(),
             engine.transport::reaches,
             view);
-    HttpPort peer = engine.transport.listen(settings.bindAddress, settings.peerPort);
+    HttpPort peer = engine.transport.listen(context.entrance(), settings.peerPort);
     engine.peerSecret.start(engine.node, engine.transport);
     var admin =
         new AdminPort(

@@ -1,9 +1,11 @@
 package sys.storage.raft.node.process;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
+import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.node.admin.MemberStatusBuilder;
 import sys.storage.raft.node.admin.SplitRestoreDetector;
 import sys.storage.raft.node.clientlog.ClientLog;
@@ -23,6 +25,7 @@ import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.page.MemberFeed;
 import sys.storage.raft.node.port.PortContext;
+import sys.storage.raft.node.settings.Exposure;
 import sys.storage.raft.node.settings.NodeSettings;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.transport.PeerAddresses;
@@ -131,7 +134,7 @@ public final class NodeProcess implements AutoCloseable {
     engine.start(settings, feed, fatal);
     var holdings = new Holdings(engine.state(), engine.account, System::nanoTime);
     holdings.showIn(engine.metrics);
-    var background = new BackgroundWork(engine, split, holdings, rehearsing);
+    var background = new BackgroundWork(engine, split, holdings, settings.rootPassword, rehearsing);
     var clientLog = new ClientLog();
     var context =
         new PortContext(
@@ -150,7 +153,8 @@ public final class NodeProcess implements AutoCloseable {
             credentials.tls(),
             engine.metrics,
             engine.account,
-            settings.bindAddress);
+            new Exposure(settings).entrance(),
+            engine.internal);
     var internal = InternalPorts.open(settings, credentials, engine, context, view);
     var clients = ClientPorts.open(settings, engine, context, feed, etcdBinding);
     return new NodeProcess(credentials, engine, background, internal, clients);
@@ -197,6 +201,18 @@ public final class NodeProcess implements AutoCloseable {
 
   public int adminPort() {
     return internal.admin().port();
+  }
+
+  /** Returns what this member shows when it calls an admin port. */
+  public AdminSecrets adminCredentials() {
+    return new AdminSecrets(engine.adminCredentials());
+  }
+
+  /** The routes of each HTTP port, such as {@code GET /admin/status}. */
+  public record Routes(List<String> client, List<String> admin, List<String> peer) {}
+
+  public Routes routes() {
+    return new Routes(clients.api().routes(), internal.admin().routes(), internal.peer().routes());
   }
 
   /** Moves all clients to other members, so that {@link #close} fails no request. */

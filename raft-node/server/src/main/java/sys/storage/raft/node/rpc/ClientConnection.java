@@ -1,16 +1,20 @@
 package sys.storage.raft.node.rpc;
 
 import io.grpc.Attributes;
+import io.grpc.Status;
 import io.netty.channel.Channel;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.ssl.SslHandler;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.fairness.Holder;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
 
-/** Ties a connection of the etcd port to its slot in the port's quota. Thread-safe. */
+/** A connection of the etcd port, with its slot in the port's quota. Thread-safe. */
 public final class ClientConnection {
 
   public static final Attributes.Key<ClientConnection> KEY = Attributes.Key.create("connection");
@@ -24,8 +28,14 @@ public final class ClientConnection {
   private final Channel channel;
   private final ClientQuota.Slot slot;
   private final Reservation memory;
+  private final Entrance entrance;
+  private final boolean trusted;
+  private volatile boolean lacksTls;
 
-  public ClientConnection(Channel channel, ClientQuota.Slot slot, MemoryAccount account) {
+  public ClientConnection(
+      Channel channel, ClientQuota.Slot slot, MemoryAccount account, Entrance entrance) {
+    this.entrance = entrance;
+    this.trusted = entrance.trusts(channel.remoteAddress(), channel.localAddress());
     this.channel = channel;
     this.slot = slot;
     this.memory = account.newReservation(slot.holder());
@@ -41,6 +51,43 @@ public final class ClientConnection {
 
   public static ClientConnection of(Attributes client) {
     return Objects.requireNonNull(client.get(KEY));
+  }
+
+  /** See {@link Entrance#trusts}. */
+  public boolean isTrusted() {
+    return trusted;
+  }
+
+  /**
+   * Refuses all calls, because the connection uses plain text. It stays open for a moment, because
+   * a client that is only disconnected retries until its deadline, and never learns why.
+   */
+  public void refuseForLackOfTls() {
+    lacksTls = true;
+    var _ =
+        channel
+            .eventLoop()
+            .schedule(
+                () -> SlowClients.disconnect(channel), FIRST_CALL_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Returns why no call may begin on this connection. */
+  public Optional<Status> refusal() {
+    return lacksTls
+        ? Optional.of(Status.UNAUTHENTICATED.withDescription(entrance.tlsRequired()))
+        : Optional.empty();
+  }
+
+  /** Like {@link #refusal()}, for an HTTP request, which a browser may have sent. */
+  public Optional<Status> refusal(HttpHeaders headers) {
+    return entrance
+        .otherSites()
+        .refusal(
+            name -> Optional.ofNullable(headers.get(name)),
+            channel.localAddress(),
+            channel.pipeline().get(SslHandler.class) != null)
+        .map(Status.PERMISSION_DENIED::withDescription)
+        .or(this::refusal);
   }
 
   public Holder holder() {

@@ -204,6 +204,11 @@ public final class Http2Streams {
             Status.INTERNAL.withDescription("a gRPC call needs the HTTP method POST"));
         return;
       }
+      Optional<Status> refusal = ClientConnection.of(client).refusal();
+      if (refusal.isPresent()) {
+        refuse(stream, head, HttpResponseStatus.OK, refusal.get());
+        return;
+      }
       CharSequence path = Optional.ofNullable(headers.path()).orElse("");
       ApiMethod method = methods.get(AsciiString.of(path));
       if (method == null) {

@@ -13,6 +13,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import sys.storage.raft.client.admin.RootPassword;
 
 /** Tells a command's variables from misspelt ones, and from those that Kubernetes adds to a pod. */
 public final class EnvironmentVariables {
@@ -20,9 +21,10 @@ public final class EnvironmentVariables {
   private static final Pattern DECLARATION =
       Pattern.compile("\\$\\{env:(?<name>\\w+)(:-(?<default>.*))?}");
 
-  /** The variables that the scripts in {@code bin} read. */
-  private static final List<String> OF_LAUNCHER =
+  /** The variables that the scripts in {@code bin} read, and root's password. */
+  private static final List<String> WITHOUT_FLAG =
       List.of(
+          RootPassword.VARIABLE,
           "RAFT_HEAP",
           "RAFT_DIRECT_MEMORY",
           "RAFT_CLASSPATH",
@@ -71,7 +73,7 @@ public final class EnvironmentVariables {
 
   /** Returns a warning for each ignored variable. Values are left out, as they may be secrets. */
   public List<String> warnings(CommandSpec command) {
-    List<String> known = Stream.concat(OF_LAUNCHER.stream(), variablesOf(command)).toList();
+    List<String> known = Stream.concat(WITHOUT_FLAG.stream(), variablesOf(command)).toList();
     return values.keySet().stream()
         .filter(MEANT_FOR_MEMBER.asMatchPredicate())
         .filter(name -> !known.contains(name) && !isOfService(name))

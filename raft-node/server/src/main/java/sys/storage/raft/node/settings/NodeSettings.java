@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
+import sys.storage.raft.client.admin.RootPassword;
 import sys.storage.raft.client.settings.SettingLimits;
 import sys.storage.raft.core.SafetyMode;
 import sys.storage.raft.node.adminapi.AdvertisedUrls;
@@ -128,13 +130,60 @@ public final class NodeSettings {
   public int metricsPort;
 
   @Option(
+      names = "--access",
+      paramLabel = "MODE",
+      defaultValue = "${env:RAFT_ACCESS:-closed}",
+      converter = Spellings.OfAccess.class,
+      description =
+          "With closed, a member that other machines can reach starts only if it keeps strangers"
+              + " out, as it does with root's password. With open, it starts anyway. RAFT_ACCESS; default closed.")
+  public Access access = Access.CLOSED;
+
+  @Option(
+      names = "--root-password-file",
+      paramLabel = "FILE",
+      defaultValue = "${env:RAFT_ROOT_PASSWORD_FILE:-}",
+      description =
+          "Require a login, and give root the password in this file, or in the variable"
+              + " RAFT_ROOT_PASSWORD. Without --admin-secrets, it also protects the admin and peer"
+              + " ports. Must be the same on all members. RAFT_ROOT_PASSWORD_FILE; default: none.")
+  String rootPasswordFile = "";
+
+  /** Set by {@link #readRootPassword}. */
+  public Optional<RootPassword> rootPassword = Optional.empty();
+
+  /**
+   * Only the operator sets this. Elsewhere a proxy, such as that of rootless Podman, may deliver
+   * the connections of strangers from loopback.
+   */
+  @Option(
+      names = "--trust-loopback",
+      hidden = true,
+      paramLabel = "BOOLEAN",
+      arity = "1",
+      defaultValue = "${env:RAFT_TRUST_LOOPBACK:-false}",
+      converter = Spellings.OfBoolean.class)
+  public boolean trustLoopback;
+
+  /** The operator names the Secret with root's login here, for the refusals. */
+  @Option(
+      names = "--root-secret",
+      hidden = true,
+      paramLabel = "NAME",
+      defaultValue = "${env:RAFT_ROOT_SECRET:-}")
+  public String rootSecret = "";
+
+  /** Whether the member runs in a container of the image. No flag sets it. */
+  public boolean inImage;
+
+  @Option(
       names = "--admin-secrets",
       paramLabel = "FILE",
       defaultValue = "${env:RAFT_ADMIN_SECRETS:-}",
       description =
           "File with the secrets of the admin API, one per line. A caller must present one of"
               + " them. The file is read on each call. RAFT_ADMIN_SECRETS; default: none, so the"
-              + " admin API needs no authentication.")
+              + " admin API takes a member's certificate or root's password, if there is one.")
   public String adminSecrets = "";
 
   @Option(
@@ -148,7 +197,7 @@ public final class NodeSettings {
               + " plain text is also accepted, so that a cluster can switch to or from TLS. If"
               + " the file 'client-certificates' contains 'required', clients need a certificate"
               + " signed by a CA in ca.crt or in the optional client-ca.crt. Health checks need no"
-              + " certificate. Nor does the admin port: protect it with --admin-secrets. RAFT_TLS_DIR;"
+              + " certificate. RAFT_TLS_DIR;"
               + " default: none (plain text).")
   public String tlsDir = "";
 
@@ -326,6 +375,22 @@ public final class NodeSettings {
   /** The machine's clock, as credentials see it. No flag sets it. */
   public InstantSource wallClock = InstantSource.system();
 
+  /** The values of {@code --access}. */
+  public enum Access {
+    CLOSED,
+    OPEN
+  }
+
+  /**
+   * Reads root's password from its file or variable.
+   *
+   * @throws IllegalArgumentException with a message for the user
+   */
+  public void readRootPassword(Map<String, String> environment) {
+    rootPassword = RootPassword.find(rootPasswordFile, environment);
+    requireAuth |= rootPassword.isPresent();
+  }
+
   public Optional<Path> adminSecrets() {
     return adminSecrets.isEmpty() ? Optional.empty() : Optional.of(Path.of(adminSecrets));
   }
@@ -358,6 +423,9 @@ public final class NodeSettings {
         PLACE.matcher(place).matches(),
         "--place '%s' must consist of at most 63 letters, digits, '-', '_' and '.'"
             .formatted(place));
+    require(
+        rootSecret.matches("[-.a-z0-9]*"),
+        "--root-secret '%s' is not the name of a Secret".formatted(rootSecret));
     PeerHosts.parse(peerHost).check(name);
     require(
         PeerHosts.isHost(bindAddress),

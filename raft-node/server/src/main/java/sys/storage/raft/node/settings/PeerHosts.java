@@ -80,7 +80,7 @@ public record PeerHosts(Map<String, String> listed, String template) {
     }
   }
 
-  private String host(String name) {
+  String host(String name) {
     return listed.getOrDefault(name, template.replace(NAME, name));
   }
 

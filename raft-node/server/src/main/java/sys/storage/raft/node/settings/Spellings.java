@@ -23,6 +23,17 @@ public final class Spellings {
     }
   }
 
+  static final class OfAccess implements ITypeConverter<NodeSettings.Access> {
+    @Override
+    public NodeSettings.Access convert(String text) {
+      return switch (text.toLowerCase(Locale.ROOT)) {
+        case "closed" -> NodeSettings.Access.CLOSED;
+        case "open" -> NodeSettings.Access.OPEN;
+        default -> throw new TypeConversionException("'%s' is not closed or open".formatted(text));
+      };
+    }
+  }
+
   /** A log level or format in any case. etcd calls the text format {@code console}. */
   static final class OfLogSetting implements ITypeConverter<String> {
     @Override

@@ -91,7 +91,9 @@ public final class StreamRoute implements Drainable {
           try {
             gate.pass();
             users.requireOpen();
-            user = new StreamAuthenticator(state, login(request), addressOf(request));
+            StreamAuthenticator.Login login = login(request);
+            state.rights().requireUser(login.caller());
+            user = new StreamAuthenticator(state, login, addressOf(request));
           } catch (ProblemException starting) {
             response.sendError(starting.problem().status(), starting.problem().detail());
             return null;
@@ -146,11 +148,7 @@ public final class StreamRoute implements Drainable {
     return open.isEmpty();
   }
 
-  /**
-   * Captures the credentials of the upgrade request, so that they can be verified again later. A
-   * client without credentials may still open a stream, because followers of earlier releases do so
-   * to learn the leader's applied index.
-   */
+  /** Captures the credentials of the upgrade request, so that they can be verified again later. */
   private StreamAuthenticator.Login login(JettyServerUpgradeRequest request) {
     RequestLogin login =
         users.login(

@@ -2,6 +2,7 @@ package sys.storage.raft.node.transport;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.hash.Hashing;
 import java.security.MessageDigest;
@@ -14,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sys.storage.raft.client.admin.AdminSecrets;
+import sys.storage.raft.node.entrance.Guesses;
 
 /**
  * Lets both ends of a peer connection prove that they know an admin secret. A proof is an HMAC of
@@ -22,10 +24,11 @@ import sys.storage.raft.client.admin.AdminSecrets;
 public final class PeerAuthenticator {
   /** For a member without a secret. */
   static final PeerAuthenticator OPEN =
-      new PeerAuthenticator(() -> AdminSecrets.NONE, () -> false, System::nanoTime);
+      new PeerAuthenticator(
+          () -> AdminSecrets.NONE, () -> false, Guesses.UNLIMITED, System::nanoTime);
 
   static final String REFUSAL =
-      "the two members share no admin secret. Give every member the same --admin-secrets";
+      "the two members share no admin secret. Give every member the same --admin-secrets, or the same password for root";
 
   /** Members receive a replaced secret minutes apart, and must reach each other meanwhile. */
   static final Duration OVERLAP = Duration.ofMinutes(10);
@@ -35,6 +38,7 @@ public final class PeerAuthenticator {
 
   private final Supplier<AdminSecrets> source;
   private final BooleanSupplier required;
+  private final Guesses guesses;
   private final LongSupplier clock;
   private List<String> current = List.of();
   private List<String> replaced = List.of();
@@ -58,7 +62,11 @@ public final class PeerAuthenticator {
    * @param clock monotonic time in nanoseconds
    */
   public PeerAuthenticator(
-      Supplier<AdminSecrets> source, BooleanSupplier required, LongSupplier clock) {
+      Supplier<AdminSecrets> source,
+      BooleanSupplier required,
+      Guesses guesses,
+      LongSupplier clock) {
+    this.guesses = guesses;
     this.source = source;
     this.required = required;
     this.clock = clock;
@@ -76,6 +84,13 @@ public final class PeerAuthenticator {
     return proofs(side, handshake)
         .map(it -> it.getBytes(UTF_8))
         .anyMatch(own -> offered.stream().anyMatch(it -> MessageDigest.isEqual(own, it)));
+  }
+
+  /** Like {@link #isProven}, for a caller that may be guessing. May block. */
+  boolean isCallerProven(String address, Handshake handshake, String header) {
+    int offered = header.isEmpty() ? 0 : 1 + CharMatcher.is(',').countIn(header);
+    return offered <= MOST_PROOFS
+        && guesses.judge(address, offered, () -> isProven(Side.CALLER, handshake, header));
   }
 
   /**

@@ -180,8 +180,8 @@ final class PeerListener {
             header(ctx, HandshakeHeaders.TO),
             header(ctx, HandshakeHeaders.NONCE));
     boolean proven =
-        authenticator.isProven(
-            PeerAuthenticator.Side.CALLER, handshake, header(ctx, HandshakeHeaders.PROOF));
+        authenticator.isCallerProven(
+            ctx.req().getRemoteAddr(), handshake, header(ctx, HandshakeHeaders.PROOF));
     if (!authenticator.admits(proven)) {
       warn(handshake.from(), ctx.req().getRemoteAddr(), PeerAuthenticator.REFUSAL);
       throw refuse(ctx, PeerAuthenticator.REFUSAL);

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +17,7 @@ import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.directory.DataDirectory;
+import sys.storage.raft.node.entrance.Guesses;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.periodic.PeriodicCheck;
@@ -23,7 +25,8 @@ import sys.storage.raft.node.periodic.PeriodicCheck;
 /**
  * Decides when a member with an admin secret starts to refuse peers without a proof. The member
  * waits until all other members have proved the secret, so that neither a rolling update nor the
- * introduction of a secret splits the cluster. The decision survives restarts. Thread-safe.
+ * introduction of a secret splits the cluster. A blank member has no cluster to split, and refuses
+ * them at once. The decision survives restarts. Thread-safe.
  */
 public final class PeerSecretRequirement implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(PeerSecretRequirement.class);
@@ -43,9 +46,14 @@ public final class PeerSecretRequirement implements AutoCloseable {
   /**
    * @param hasSecret whether the member is configured with a file of secrets, which may still be
    *     missing
+   * @param refusesPeers whether a member without a secret refuses all peers at the moment
    */
   public PeerSecretRequirement(
-      DataDirectory directory, boolean hasSecret, Supplier<AdminSecrets> secrets)
+      DataDirectory directory,
+      boolean hasSecret,
+      Supplier<AdminSecrets> secrets,
+      Guesses guesses,
+      BooleanSupplier refusesPeers)
       throws IOException {
     this.directory = directory;
     this.marker = directory.root().resolve(MARKER);
@@ -56,8 +64,10 @@ public final class PeerSecretRequirement implements AutoCloseable {
       directory.disk().delete(marker);
     }
     this.recorded = directory.disk().exists(marker);
-    this.required = recorded;
-    this.authenticator = new PeerAuthenticator(secrets, this::isInEffect, System::nanoTime);
+    this.required = recorded || (hasSecret && directory.clusterId().isEmpty());
+    this.authenticator =
+        new PeerAuthenticator(
+            secrets, () -> required || refusesPeers.getAsBoolean(), guesses, System::nanoTime);
   }
 
   public PeerAuthenticator authenticator() {

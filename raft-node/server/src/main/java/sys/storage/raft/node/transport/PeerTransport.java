@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
+import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.store.Store;
@@ -79,11 +80,11 @@ public final class PeerTransport implements AutoCloseable {
   }
 
   /** Opens the peer port. The caller must close the port before it closes this transport. */
-  public HttpPort listen(String bindAddress, int port) throws IOException {
+  public HttpPort listen(Entrance entrance, int port) throws IOException {
     connector.start();
     return HttpPort.open(
         "peer",
-        bindAddress,
+        entrance,
         port,
         account,
         HttpPort.INTERNAL_CONNECTIONS,

@@ -100,7 +100,7 @@ public final class Steps {
       case Answer.Refused<T>(Problem problem) when PERMANENT.contains(problem.type()) ->
           throw new Failure(
               problem.detail()
-                  + "; --admin-secrets, --admin-port and --tls-dir must match the members");
+                  + "; --admin-secrets or root's password, --admin-port and --tls-dir must match the members");
       case Answer.Refused<T>(Problem problem) -> throw new NotYet(problem.detail());
       case Answer.Unreachable<T>(String reason) -> throw new NotYet(reason);
     };

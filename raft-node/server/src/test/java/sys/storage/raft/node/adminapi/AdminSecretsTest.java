@@ -138,7 +138,7 @@ class AdminSecretsTest {
     Path pipe = directory.resolve("pipe");
     assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
     Process writer = new ProcessBuilder("cp", file.toString(), pipe.toString()).start();
-    try (var authenticator = new AdminAuthenticator(Optional.of(pipe))) {
+    try (var authenticator = new AdminAuthenticator(Optional.of(pipe), Optional.empty())) {
       assertThat(authenticator.secrets().values()).containsExactly(FIRST);
     } finally {
       writer.destroy();

@@ -190,7 +190,7 @@ class UsersTest {
       assertThat(alice.get("a/1", Consistency.LINEARIZABLE)).isInstanceOf(Outcome.Done.class);
       assertThat(refusal(alice.put("b", new byte[1]))).isEqualTo(Problem.FORBIDDEN);
       assertThat(refusal(alice.get("b", Consistency.LOCAL))).isEqualTo(Problem.FORBIDDEN);
-      assertThat(refusal(unknown.put("a/1", new byte[1]))).isEqualTo(Problem.FORBIDDEN);
+      assertThat(refusal(unknown.put("a/1", new byte[1]))).isEqualTo(Problem.UNAUTHORIZED);
     }
   }
 

@@ -22,11 +22,12 @@ public final class RunningArchive implements AutoCloseable {
    * @param members addresses of their admin APIs
    */
   public RunningArchive(Path store, List<URI> members) throws IOException {
-    this(store, members, Owner.NONE);
+    this(store, members, Owner.NONE, AdminSecrets.NONE);
   }
 
-  public RunningArchive(Path store, List<URI> members, Owner owner) throws IOException {
-    this.calls = new MemberAdminClient(Optional.empty(), AdminSecrets.NONE);
+  public RunningArchive(Path store, List<URI> members, Owner owner, AdminSecrets secrets)
+      throws IOException {
+    this.calls = new MemberAdminClient(Optional.empty(), secrets);
     this.store = new VolumeStore(store);
     this.archive =
         new LogArchiver(

@@ -49,10 +49,11 @@ class GatewayWebSocketTest extends SharedCluster {
 
   /** The three sizes need the three forms of a frame's length. */
   @Test
-  void aPageOfAnotherOriginGetsEachEventAsOneMessage() {
+  void aPageOfTheSameOriginGetsEachEventAsOneMessage() {
     String uri = "ws://" + cluster().leader().etcd() + "/v3/watch";
     try (var socket =
-        GatewaySocket.open(TestNode.HTTP, uri, it -> it.header("Origin", "http://page.example"))) {
+        GatewaySocket.open(
+            TestNode.HTTP, uri, it -> it.header("Origin", "http://" + cluster().leader().etcd()))) {
       socket.send(watch("sizes"));
       assertThat(socket.next()).contains("\"created\":true");
 

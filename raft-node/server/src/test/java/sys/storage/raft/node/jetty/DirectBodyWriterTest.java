@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sys.storage.raft.node.TestNode;
+import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.memory.TestAccounts;
 import sys.storage.raft.node.problem.ProblemException;
 import sys.storage.raft.node.testing.Values;
@@ -27,7 +28,7 @@ class DirectBodyWriterTest {
     try (HttpPort port =
         HttpPort.open(
             "test",
-            "127.0.0.1",
+            Entrance.LOOPBACK,
             0,
             TestAccounts.ordinary(),
             8,

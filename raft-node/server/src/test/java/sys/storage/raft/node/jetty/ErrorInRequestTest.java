@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.memory.TestAccounts;
 
 /** A server answers 500 and goes on after everything; what is an {@link Error} must be heard of. */
@@ -36,7 +37,7 @@ class ErrorInRequestTest {
     try (HttpPort port =
             HttpPort.open(
                 "test",
-                "127.0.0.1",
+                Entrance.LOOPBACK,
                 0,
                 TestAccounts.ordinary(),
                 8,

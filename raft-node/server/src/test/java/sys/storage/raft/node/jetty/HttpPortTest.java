@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.fairness.Limit;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.RequestBodyReader;
@@ -53,7 +54,7 @@ class HttpPortTest {
   private final HttpPort port =
       HttpPort.open(
           "test",
-          "127.0.0.1",
+          Entrance.LOOPBACK,
           0,
           memory,
           LIMIT,
@@ -157,7 +158,7 @@ class HttpPortTest {
     try (HttpPort divided =
         HttpPort.open(
             "test",
-            "127.0.0.1",
+            Entrance.LOOPBACK,
             0,
             new HttpPort.PortMemory(memory, Share.CONNECTIONS, Share.REQUESTS, RequestHolders.NONE),
             ClientQuota.divided(Limit.HTTP_CONNECTIONS, LIMIT, 1),
@@ -241,7 +242,7 @@ class HttpPortTest {
   private HttpPort openWith(FastPathHandler fastPath, Consumer<JavalinConfig> routes) {
     return HttpPort.open(
         "test",
-        "127.0.0.1",
+        Entrance.LOOPBACK,
         0,
         new HttpPort.PortMemory(memory, Share.CONNECTIONS, Share.REQUESTS, RequestHolders.NONE),
         ClientQuota.shared(1_000),

@@ -15,6 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.eclipse.jetty.util.thread.Invocable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.RequestHolders;
 import sys.storage.raft.node.memory.Share;
@@ -44,7 +45,7 @@ class InlineWebSocketConnectorTest {
   private final HttpPort port =
       HttpPort.open(
           "test",
-          "127.0.0.1",
+          Entrance.LOOPBACK,
           0,
           new HttpPort.PortMemory(
               TestAccounts.ordinary(), Share.CONNECTIONS, Share.REQUESTS, RequestHolders.NONE),

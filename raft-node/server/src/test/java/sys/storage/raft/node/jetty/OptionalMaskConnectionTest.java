@@ -18,6 +18,7 @@ import org.eclipse.jetty.websocket.api.StatusCode;
 import org.eclipse.jetty.websocket.client.WebSocketClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.RequestHolders;
 import sys.storage.raft.node.memory.Share;
@@ -38,7 +39,7 @@ final class OptionalMaskConnectionTest {
     port =
         HttpPort.open(
             "test",
-            "127.0.0.1",
+            Entrance.LOOPBACK,
             0,
             new HttpPort.PortMemory(
                 TestAccounts.ordinary(), Share.CONNECTIONS, Share.REQUESTS, RequestHolders.NONE),

@@ -17,6 +17,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.eclipse.jetty.websocket.api.Callback;
 import org.eclipse.jetty.websocket.api.Session;
 import org.junit.jupiter.api.Test;
+import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.RequestHolders;
 import sys.storage.raft.node.memory.Share;
@@ -34,7 +35,7 @@ class SessionWireTest {
         HttpPort port =
             HttpPort.open(
                 "test",
-                "127.0.0.1",
+                Entrance.LOOPBACK,
                 0,
                 new HttpPort.PortMemory(
                     TestAccounts.ordinary(),

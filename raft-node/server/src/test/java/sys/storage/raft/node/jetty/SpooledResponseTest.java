@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.memory.Share;
 import sys.storage.raft.node.memory.TestAccounts;
@@ -37,7 +38,7 @@ class SpooledResponseTest {
     try (HttpPort port =
             HttpPort.open(
                 "test",
-                "127.0.0.1",
+                Entrance.LOOPBACK,
                 0,
                 memory,
                 1,

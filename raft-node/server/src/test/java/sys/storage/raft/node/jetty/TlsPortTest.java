@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.tls.TlsFiles;
+import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.memory.TestAccounts;
 import sys.storage.raft.node.telemetry.LogSetup;
 import sys.storage.raft.node.tls.CallerKind;
@@ -54,7 +55,7 @@ class TlsPortTest {
     port =
         HttpPort.open(
             "test",
-            HERE,
+            Entrance.LOOPBACK,
             0,
             TestAccounts.ordinary(),
             LIMIT,

@@ -65,6 +65,15 @@ class PasswordsTest {
     assertThat(passwords.recall(ACCOUNTS, CLIENT, "bob", "right")).isEmpty();
   }
 
+  /** Bcrypt gives a run of zero bytes the hash of the empty text. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 72})
+  void anEmptyPasswordDoesNotOpenAnAccountThatHasItsHash(int zeroBytes) {
+    Accounts accounts = withHash(PasswordHashes.of(""));
+
+    assertRefused(passwords.check(accounts, CLIENT, "alice", "\0".repeat(zeroBytes)));
+  }
+
   @Test
   void aPasswordChangeOutdatesBothVerdicts() {
     assertRefused(check(CLIENT, "new"));

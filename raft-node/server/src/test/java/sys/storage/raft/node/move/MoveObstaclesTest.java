@@ -78,6 +78,17 @@ class MoveObstaclesTest {
   }
 
   @Test
+  void theCheckRefusesASwitchThatWouldLockOutClientsWithoutLogins() throws Exception {
+    following(
+        false,
+        List.of(),
+        List.of("--require-auth=true"),
+        stores ->
+            assertThat(stores.run(4, "check"))
+                .contains("would lock out etcd's clients", "--access=open"));
+  }
+
+  @Test
   void noDeletionIsLostNearTheQuota() throws Exception {
     following(
         false,

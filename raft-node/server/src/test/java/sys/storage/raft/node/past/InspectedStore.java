@@ -26,6 +26,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import sys.storage.raft.client.Json;
+import sys.storage.raft.client.admin.RootPassword;
 import sys.storage.raft.etcd.api.AuthEnableRequest;
 import sys.storage.raft.etcd.api.AuthGrpc;
 import sys.storage.raft.etcd.api.AuthRoleAddRequest;
@@ -98,7 +99,11 @@ final class InspectedStore implements AutoCloseable {
     USERS.forEach(this::logIn);
     this.store = Files.createDirectories(store);
     archive =
-        new RunningArchive(store, cluster.nodes().stream().map(TestNode::adminUri).toList(), owner);
+        new RunningArchive(
+            store,
+            cluster.nodes().stream().map(TestNode::adminUri).toList(),
+            owner,
+            new RootPassword("secret").asSecret());
     archiveAll();
   }
 

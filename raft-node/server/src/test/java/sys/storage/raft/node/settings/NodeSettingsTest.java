@@ -127,6 +127,7 @@ class NodeSettingsTest {
 
     assertThat(ended.code()).isZero();
     Main.commandLine().getCommandSpec().options().stream()
+        .filter(option -> !option.hidden())
         .map(option -> option.longestName())
         .filter(name -> !List.of("--help", "--version", "--single").contains(name))
         .forEach(name ->

@@ -33,6 +33,8 @@ class SettingSpellingsTest {
           entry("--advertise-client-url", URLS),
           entry("--advertise-etcd-url", URLS),
           entry("--peer-host", groups("{name}.a", "a=10.0.0.1,b=fd70::1", "a=[::1],{name}.b")),
+          entry("--access", groups("open OPEN", "closed Closed")),
+          entry("--root-secret", groups("demo-raft-root")),
           entry("NAME", groups("kv1", "KV-1.example", "10.0.0.1")),
           entry("PLACE", groups("eu_1")),
           entry("ADDRESS", groups("::", "[::1]", "localhost", "127.0.0.1")),

@@ -31,7 +31,7 @@ class SettingsAndTheLogTest {
       List.of(
           ("0 1 7 50 1000 2500 9999 20000 100000 5000000 true false text json debug info error safe"
                   + " unsafe-no-joint a b-c {name}.x 127.0.0.1 10.0.0.1 500ms 30s 5m 1h /a /b"
-                  + " http://{name}:80 https://a")
+                  + " http://{name}:80 https://a open closed")
               .split(" "));
 
   /** Heap, memory outside it, language with its digits, time zone, charset, garbage collector. */

@@ -17,6 +17,7 @@ import org.eclipse.jetty.util.Callback;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.RequestHolders;
 import sys.storage.raft.node.jetty.FastPathHandler;
@@ -64,7 +65,7 @@ class EventLoopWaitCheckTest {
     try (var port =
         HttpPort.open(
             "test",
-            "127.0.0.1",
+            Entrance.LOOPBACK,
             0,
             new HttpPort.PortMemory(
                 TestAccounts.ordinary(), Share.CONNECTIONS, Share.REQUESTS, RequestHolders.NONE),

@@ -1,9 +1,6 @@
 package sys.storage.raft.node.testing;
 
-import io.javalin.Javalin;
-import io.javalin.router.InternalRouter;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -12,7 +9,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import sys.storage.raft.node.TestNode;
 
 /**
@@ -23,33 +19,20 @@ import sys.storage.raft.node.TestNode;
 public record Route(String method, String path) {
 
   /** Finds the routes of the admin API. */
-  public static List<Route> ofAdministrators(TestNode node) throws ReflectiveOperationException {
-    return of(node, "internal", "admin");
+  public static List<Route> ofAdministrators(TestNode node) {
+    return of(node.process().routes().admin());
   }
 
   /** Finds the routes for clients. */
-  public static List<Route> ofClients(TestNode node) throws ReflectiveOperationException {
-    return of(node, "clients", "api");
+  public static List<Route> ofClients(TestNode node) {
+    return of(node.process().routes().client());
   }
 
-  private static List<Route> of(TestNode node, String part, String port)
-      throws ReflectiveOperationException {
-    Object http = field(field(field(node.process(), part), port), "port");
-    InternalRouter router = ((Javalin) field(http, "javalin")).unsafe.internalRouter;
-    return Stream.concat(
-            router.allHttpHandlers().stream()
-                .filter(found -> found.endpoint.method.isHttpMethod())
-                .map(found -> new Route(found.endpoint.method.name(), found.endpoint.path)),
-            router.allWsHandlers().stream().map(found -> new Route("GET", found.getPath())))
-        .map(route -> new Route(route.method, route.path.replaceAll("[<{][^>}]+[>}]", "x")))
-        .distinct()
+  private static List<Route> of(List<String> routes) {
+    return routes.stream()
+        .map(route -> route.replaceAll("[<{][^>}]+[>}]", "x").split(" ", 2))
+        .map(words -> new Route(words[0], words[1]))
         .toList();
-  }
-
-  private static Object field(Object owner, String name) throws ReflectiveOperationException {
-    Field field = owner.getClass().getDeclaredField(name);
-    field.setAccessible(true);
-    return field.get(owner);
   }
 
   /** Sends an empty object, and nothing that says who asks. */

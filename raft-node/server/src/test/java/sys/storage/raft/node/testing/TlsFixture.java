@@ -27,11 +27,15 @@ public final class TlsFixture implements AutoCloseable {
   private final Path root;
   private final HttpClient http;
 
+  /** Shows a member's certificate, which an admin port without a secret asks for. */
+  private final HttpClient administrator;
+
   public TlsFixture(Path root) throws IOException {
     this.root = root;
     this.cluster = new TestCluster(root);
     this.trust = authority.trusting(root);
     this.http = http(trust);
+    this.administrator = http(authority.showing(root, authority.issue(HOST)));
   }
 
   public static HttpClient http(SSLContext tls) {
@@ -45,7 +49,7 @@ public final class TlsFixture implements AutoCloseable {
   /** Gives a node a new certificate; it speaks TLS from its next start on. */
   public void give(String name, String mode) throws IOException {
     authority.write(directory(name), authority.issue(HOST), mode);
-    cluster.addresses().speakTls(name, directory(name), http);
+    cluster.addresses().speakTls(name, directory(name), administrator);
   }
 
   /**

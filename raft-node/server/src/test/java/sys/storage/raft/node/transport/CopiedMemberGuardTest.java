@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Envelope;
 import sys.storage.raft.core.message.Message;
+import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.memory.TestAccounts;
@@ -75,7 +76,7 @@ class CopiedMemberGuardTest {
             () -> fail("these peers forward no requests"),
             received::add,
             _ -> {});
-    var peer = new Peer(id, transport, transport.listen(HERE, 0), received);
+    var peer = new Peer(id, transport, transport.listen(Entrance.LOOPBACK, 0), received);
     peers.add(peer);
     return peer;
   }

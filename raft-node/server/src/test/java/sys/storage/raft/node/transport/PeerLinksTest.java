@@ -20,6 +20,7 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.message.Envelope;
 import sys.storage.raft.core.message.Message;
+import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.memory.TestAccounts;
 import sys.storage.raft.node.telemetry.LogSetup;
@@ -59,8 +60,8 @@ class PeerLinksTest {
 
   @BeforeEach
   void open() throws IOException {
-    ports.add(leader.listen("127.0.0.1", 0));
-    ports.add(follower.listen("127.0.0.1", 0));
+    ports.add(leader.listen(Entrance.LOOPBACK, 0));
+    ports.add(follower.listen(Entrance.LOOPBACK, 0));
     addresses.put(FOLLOWER, URI.create("ws://127.0.0.1:" + ports.getLast().port()));
   }
 
@@ -94,7 +95,7 @@ class PeerLinksTest {
     ports.removeLast().close();
     await().until(() -> !leader.reaches(FOLLOWER));
 
-    ports.add(follower.listen("127.0.0.1", 0));
+    ports.add(follower.listen(Entrance.LOOPBACK, 0));
     addresses.put(FOLLOWER, URI.create("ws://127.0.0.1:" + ports.getLast().port()));
     awaitKeptLink();
     assertThat(received).isEmpty();

@@ -22,6 +22,7 @@ import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.kv.KvClient;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.TestNode;
+import sys.storage.raft.node.entrance.Guesses;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.testing.TestCluster;
 import sys.storage.raft.node.transport.PeerAuthenticator.Side;
@@ -96,9 +97,20 @@ class PeerSecretTest {
   }
 
   @Test
+  void aBlankMemberDemandsTheProofAtOnce() throws IOException {
+    useSecret();
+    TestNode blank = cluster.start("n0");
+
+    assertThatThrownBy(() -> connect(blank, HttpRoute.PEER, knowing("")))
+        .hasMessage(PeerAuthenticator.REFUSAL);
+  }
+
+  @Test
   void aListenerMustProveTheSecretToo() throws IOException {
     TestNode withoutSecret = cluster.start("n0");
-    var strict = new PeerAuthenticator(() -> AdminSecrets.of(SECRET), () -> true, () -> 0);
+    var strict =
+        new PeerAuthenticator(
+            () -> AdminSecrets.of(SECRET), () -> true, Guesses.UNLIMITED, () -> 0);
 
     assertThatThrownBy(() -> connect(withoutSecret, HttpRoute.PEER, strict))
         .hasMessage(PeerAuthenticator.REFUSAL);
@@ -121,7 +133,7 @@ class PeerSecretTest {
   void aReplacedSecretExpiresAfterTheOverlap() {
     var file = new AtomicReference<>(AdminSecrets.of(SECRET));
     var clock = new AtomicLong();
-    var member = new PeerAuthenticator(file::get, () -> true, clock::get);
+    var member = new PeerAuthenticator(file::get, () -> true, Guesses.UNLIMITED, clock::get);
     String proof = member.prove(Side.CALLER, HANDSHAKE);
 
     file.set(AdminSecrets.of(OTHER));
@@ -144,7 +156,8 @@ class PeerSecretTest {
   }
 
   private static PeerAuthenticator knowing(String secrets) {
-    return new PeerAuthenticator(() -> AdminSecrets.of(secrets), () -> false, () -> 0);
+    return new PeerAuthenticator(
+        () -> AdminSecrets.of(secrets), () -> false, Guesses.UNLIMITED, () -> 0);
   }
 
   private PeerProof connect(TestNode node, HttpRoute route, PeerAuthenticator caller)

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Envelope;
 import sys.storage.raft.core.message.Message;
+import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.memory.TestAccounts;
@@ -87,7 +88,7 @@ class PeerTlsTest {
             () -> fail("these peers forward no requests"),
             received::add,
             unreachable::add);
-    HttpPort port = transport.listen(HERE, 0);
+    HttpPort port = transport.listen(Entrance.LOOPBACK, 0);
     addresses.put(id, URI.create("ws://" + host + ":" + port.port()));
     var peer = new Peer(id, tls, transport, port, received, unreachable);
     peers.add(peer);

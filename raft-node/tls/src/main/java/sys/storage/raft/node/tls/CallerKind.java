@@ -8,8 +8,8 @@ public enum CallerKind {
   MEMBERS,
 
   /**
-   * Callers of the admin API. The admin secret protects that API, so a certificate is optional, and
-   * is verified if present.
+   * Callers of the admin API. The handshake requires no certificate, because a secret can take its
+   * place.
    */
   ADMINISTRATORS,
 

@@ -32,21 +32,29 @@ record LoadedTlsConfig(
    */
   static LoadedTlsConfig of(TlsDirectory source, InstantSource clock) throws UnusableFileException {
     try {
-      String mode =
-          word(source, TlsFiles.MODE, TlsMode.REQUIRED.wireName(), TlsMode.BOTH.wireName());
-      String clients =
-          word(source, TlsFiles.CLIENT_CERTIFICATES, TlsFiles.OPTIONAL, TlsFiles.REQUIRED);
+      TlsMode mode = modeOf(source);
+      boolean clientCertificates = asksClients(source);
       var credentials = MemberCredentials.check(source.files(), clock.instant());
       return new LoadedTlsConfig(
           source,
           new TrustDomain(credentials, credentials.authorities(), clock),
           new TrustDomain(credentials, credentials.allAuthorities(), clock),
           credentials,
-          TlsMode.of(mode),
-          clients.equals(TlsFiles.REQUIRED));
+          mode,
+          clientCertificates);
     } catch (UnusableFileException e) {
       throw e.in(source.path());
     }
+  }
+
+  static TlsMode modeOf(TlsDirectory source) throws UnusableFileException {
+    return TlsMode.of(
+        word(source, TlsFiles.MODE, TlsMode.REQUIRED.wireName(), TlsMode.BOTH.wireName()));
+  }
+
+  static boolean asksClients(TlsDirectory source) throws UnusableFileException {
+    return word(source, TlsFiles.CLIENT_CERTIFICATES, TlsFiles.OPTIONAL, TlsFiles.REQUIRED)
+        .equals(TlsFiles.REQUIRED);
   }
 
   /** Returns the content of an optional file that holds one of two words. */

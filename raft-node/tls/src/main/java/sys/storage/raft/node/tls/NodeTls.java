@@ -63,6 +63,17 @@ public final class NodeTls implements AutoCloseable {
     return opened;
   }
 
+  /** Returns whether the files in a directory admit only clients with a certificate. */
+  public static boolean requiresClientCertificates(Path directory) throws UnusableFileException {
+    TlsDirectory source = TlsDirectory.read(directory);
+    try {
+      return LoadedTlsConfig.modeOf(source) == TlsMode.REQUIRED
+          && LoadedTlsConfig.asksClients(source);
+    } catch (UnusableFileException e) {
+      throw e.in(directory);
+    }
+  }
+
   private void reload() throws UnusableFileException, InterruptedException {
     logExpiry();
     TlsDirectory before = identity.source();

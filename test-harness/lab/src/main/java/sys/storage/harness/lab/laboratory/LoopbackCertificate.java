@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
-import sys.storage.raft.client.tls.Authorities;
+import sys.storage.raft.client.tls.MemberCredentials;
 import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raft.client.tls.TlsMode;
 import sys.storage.raft.node.etcd.GrpcTls;
@@ -22,7 +22,7 @@ import sys.storage.raftcluster.operator.tls.MemberKeyMaterial;
  * A certificate for members on this machine, signed by a new authority.
  *
  * @param directory has the files that {@link TlsFiles} names
- * @param trust lets a client verify the certificate
+ * @param trust lets a client verify the certificate, and show it to an admin port
  */
 public record LoopbackCertificate(Path directory, SSLContext trust) {
 
@@ -38,7 +38,7 @@ public record LoopbackCertificate(Path directory, SSLContext trust) {
       Files.writeString(directory.resolve(text.getKey()), text.getValue());
     }
     return new LoopbackCertificate(
-        directory, Authorities.trust(directory.resolve(TlsFiles.AUTHORITY)));
+        directory, MemberCredentials.check(texts, Instant.now()).contextForMembers());
   }
 
   /** Returns a client for members that have the given certificate, or none. */

@@ -231,6 +231,8 @@ class ArchitectureTest {
           .doNotHaveSimpleName("Main")
           .and() // Only the subcommands restore and export load it.
           .doNotHaveSimpleName("KeyFileOption")
+          .and() // Only subcommands load it.
+          .doNotHaveSimpleName("AdminConnection")
           .should()
           .dependOnClassesThat(inModule("raft-node/backup"));
 

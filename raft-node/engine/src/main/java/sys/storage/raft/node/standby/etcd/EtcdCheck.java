@@ -15,6 +15,7 @@ import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.AlarmMember;
 import sys.storage.raft.etcd.api.AlarmType;
 import sys.storage.raft.etcd.api.RangeRequest;
+import sys.storage.raft.node.remedy.Remedy;
 import sys.storage.raft.node.standby.LocalClusterAccess;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.lineage.EtcdFindings;
@@ -68,7 +69,9 @@ public final class EtcdCheck {
             new SwitchAlarms(cluster).others(etcd.alarms()));
     check.judgeCluster(head);
     check.judgeAlarms();
-    check.judgeAccounts(etcd.authState());
+    EtcdClient.AuthState auth = etcd.authState();
+    check.judgeAccounts(auth);
+    check.judgeAccess(auth);
     check.judgeMembers();
     check.judgeAddresses();
     check.judgeWatches(etcd, head);
@@ -163,6 +166,35 @@ public final class EtcdCheck {
       risk(
           Risk.UNKNOWN_PASSWORDS,
           "this etcd does not show whether a password has changed since the copy: let the members read /metrics at its endpoints, or upgrade it");
+    }
+  }
+
+  /** Says where this cluster asks more of a client than etcd does. */
+  private void judgeAccess(EtcdClient.AuthState auth) {
+    if (cluster.state().rights().isAuthRequired()) {
+      if (auth.enabled()) {
+        add(
+            Finding.WARNING,
+            "at the switch, root gets this cluster's password: if that differs from etcd's, it locks out the clients that log in as root");
+      } else {
+        add(
+            Finding.BLOCKER,
+            "the switch would lock out etcd's clients, because they have no logins, and this cluster requires them: enable authentication in etcd, or open this cluster. "
+                + Remedy.OPEN_CLUSTER.text());
+      }
+    }
+    if (!cluster.requiresTls()) {
+      return;
+    }
+    if (EtcdSurvey.urls(survey.members()).stream().allMatch(url -> url.startsWith("https://"))) {
+      add(
+          Finding.WARNING,
+          "the switch locks out etcd's clients unless they accept this cluster's certificate: it must be from a CA that they trust, and cover the address that they call");
+    } else {
+      add(
+          Finding.BLOCKER,
+          "the switch would lock out etcd's clients that use plain text, because this cluster requires TLS: turn it on after the move. "
+              + Remedy.ALLOW_PLAIN_TEXT.text());
     }
   }
 

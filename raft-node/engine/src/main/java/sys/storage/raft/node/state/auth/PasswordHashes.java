@@ -50,11 +50,17 @@ public final class PasswordHashes {
     return OpenBSDBCrypt.generate(password.getBytes(UTF_8), salt, COST);
   }
 
-  /** Checks a password. An account from etcd may have a malformed hash, which matches nothing. */
+  /**
+   * Checks a password. An account from etcd may have a malformed hash, which matches nothing.
+   *
+   * <p>An empty password never matches, because an account that was added without one has the hash
+   * of the empty text. Bcrypt cannot tell that text from a run of zero bytes.
+   */
   public static boolean matches(String hash, String password) {
     Matcher found = FORMAT.matcher(hash);
+    boolean empty = password.isEmpty() || password.charAt(0) == 0;
     return OpenBSDBCrypt.checkPassword(
-        found.lookingAt() ? found.group() : LOCKED, password.getBytes(UTF_8));
+        found.lookingAt() && !empty ? found.group() : LOCKED, password.getBytes(UTF_8));
   }
 
   /** Whether a text is a hash that {@link #of} or {@link #fromBase64} could have returned. */

@@ -4,33 +4,39 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpHeaderValue;
+import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import sys.storage.raft.client.Problem;
+import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.http.ClientCertificates;
 import sys.storage.raft.node.http.ProblemRenderer;
 import sys.storage.raft.node.problem.ProblemException;
 import sys.storage.raft.node.tls.PortTls;
 
 /**
- * Rejects a plain-text request if the node requires TLS. Rejects a TLS request without a client
- * certificate if the node requires certificates. Health checks are exempt, so that kubelets can
- * probe the node.
+ * Refuses the requests of other websites, plain text if the member requires TLS, and TLS without a
+ * client certificate if it requires one.
  */
-final class TlsRequirementHandler extends Handler.Wrapper {
+final class EntranceHandler extends Handler.Wrapper {
 
-  private final PortTls tls;
+  private final Entrance entrance;
+  private final Optional<PortTls> tls;
 
-  TlsRequirementHandler(PortTls tls) {
+  /**
+   * @param tls empty if the port accepts only plain text
+   */
+  EntranceHandler(Entrance entrance, Optional<PortTls> tls) {
+    this.entrance = entrance;
     this.tls = tls;
   }
 
   @Override
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
     Optional<ProblemException> refusal =
-        RequestTraits.isHealthCheck(request) ? Optional.empty() : refusal(request);
+        refusalOfSite(request).or(() -> tls.flatMap(it -> refusalOfTls(request, it)));
     if (refusal.isEmpty()) {
       return super.handle(request, response, callback);
     }
@@ -45,19 +51,33 @@ final class TlsRequirementHandler extends Handler.Wrapper {
     return true;
   }
 
-  private Optional<ProblemException> refusal(Request request) {
+  private Optional<ProblemException> refusalOfSite(Request request) {
+    return entrance
+        .otherSites()
+        .refusal(
+            name -> Optional.ofNullable(request.getHeaders().get(name)),
+            request.getConnectionMetaData().getLocalSocketAddress(),
+            ClientCertificates.isSecure(request))
+        .map(why -> ProblemException.forbidden(Problem.FORBIDDEN, why));
+  }
+
+  private Optional<ProblemException> refusalOfTls(Request request, PortTls port) {
+    if (RequestTraits.needsNoTls(request)) {
+      return Optional.empty();
+    }
     if (!ClientCertificates.isSecure(request)) {
-      return tls.refusesPlainText()
-          ? Optional.of(
-              ProblemException.badRequest(
-                  "this member requires TLS for everything except health checks: use an https URL"))
+      ConnectionMetaData ends = request.getConnectionMetaData();
+      return port.refusesPlainText()
+              && !entrance.trusts(ends.getRemoteSocketAddress(), ends.getLocalSocketAddress())
+          ? Optional.of(ProblemException.badRequest(entrance.tlsRequired()))
           : Optional.empty();
     }
-    return tls.asksClients() && ClientCertificates.of(request).isEmpty()
+    return port.asksClients() && ClientCertificates.of(request).isEmpty()
         ? Optional.of(
             ProblemException.unauthorized(
                 "this member requires a client certificate: connect with one that a CA of"
-                    + " the cluster has signed"))
+                    + " the cluster has signed. "
+                    + entrance.loginAdvice()))
         : Optional.empty();
   }
 }
