@@ -13,10 +13,14 @@ spec:
       cpu: 100m
     limits:
       memory: 512Mi
+  # A certificate that etcd's clients accept for the address that they call.
+  # If they use plain text, write "access: open" instead, and close the cluster after the move.
+  tls:
+    secretName: etcd-tls
   replicaOf:
     kind: etcd
-    endpoints: ["http://etcd:2379"]
-    # If etcd uses authentication or TLS, create a Secret with the keys that it needs:
+    endpoints: ["https://etcd:2379"]
+    # Create this Secret with the keys that etcd needs:
     #   kubectl create secret generic etcd-access --from-literal=username=root \
     #     --from-file=password --from-file=ca.crt --from-file=tls.crt --from-file=tls.key
-    # secretName: etcd-access
+    secretName: etcd-access

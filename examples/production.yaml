@@ -20,7 +20,7 @@ spec:
     requests: {cpu: 500m, memory: 2Gi}
     limits: {memory: 2Gi}
   tls:
-    selfSigned: true
+    selfSigned: true # Or secretName, for your own certificate.
   # The scheduler does not look at images, so name the architecture of yours: amd64 or arm64.
   affinity:
     nodeAffinity:

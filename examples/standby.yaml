@@ -15,8 +15,6 @@ spec:
     limits:
       memory: 512Mi
   replicaOf:
-    endpoints: ["http://demo-client:8080"]
-    # If the primary uses authentication or TLS, create a Secret with the keys that it needs:
-    #   kubectl create secret generic primary --from-literal=username=root \
-    #     --from-file=password --from-file=ca.crt --from-file=tls.crt --from-file=tls.key
-    # secretName: primary
+    endpoints: ["https://demo-client:8080"]
+    # Root's login and the CA. For a primary elsewhere, copy this Secret from there.
+    secretName: demo-raft-root

@@ -1,11 +1,4 @@
 # A cluster, a user with a quota, and a pod that writes as that user. See docs/use/applications.md.
-apiVersion: v1
-kind: Secret
-metadata:
-  name: shop-root
-stringData:
-  password: change-me # Outside a trial, create this Secret yourself, and keep it out of Git.
----
 apiVersion: storage.sys/v1
 kind: RaftCluster
 metadata:
@@ -13,11 +6,6 @@ metadata:
 spec:
   replicas: 3
   image: local/raft-node:latest
-  tls:
-    selfSigned: true
-    clientCertificates: true # Only a user with "login: certificate" needs this.
-  auth:
-    rootPasswordSecret: {name: shop-root}
 ---
 apiVersion: storage.sys/v1
 kind: RaftUser
@@ -42,14 +30,8 @@ spec:
     - name: etcdctl
       image: registry.k8s.io/etcd:3.6.5-0
       command: [etcdctl, put, checkout/greeting, hello]
-      # With envFrom, the private key would be in the environment too.
-      env:
-        - {name: ETCDCTL_ENDPOINTS, valueFrom: {secretKeyRef: {name: checkout-raft-user, key: ETCDCTL_ENDPOINTS}}}
-        - {name: ETCDCTL_USER, valueFrom: {secretKeyRef: {name: checkout-raft-user, key: ETCDCTL_USER}}}
-        - {name: ETCDCTL_PASSWORD, valueFrom: {secretKeyRef: {name: checkout-raft-user, key: ETCDCTL_PASSWORD}}}
-        - {name: ETCDCTL_CACERT, valueFrom: {secretKeyRef: {name: checkout-raft-user, key: ETCDCTL_CACERT}}}
-        - {name: ETCDCTL_CERT, valueFrom: {secretKeyRef: {name: checkout-raft-user, key: ETCDCTL_CERT}}}
-        - {name: ETCDCTL_KEY, valueFrom: {secretKeyRef: {name: checkout-raft-user, key: ETCDCTL_KEY}}}
+      envFrom:
+        - secretRef: {name: checkout-raft-user}
       volumeMounts:
         - {name: store, mountPath: /etc/raft-user, readOnly: true}
   volumes:

@@ -34,7 +34,8 @@ spec:
     # This holds about 800 MiB of data. A CPU limit would cause elections.
     limits:
       memory: 2Gi
-  # A secretName takes the place of selfSigned.
+  # A secretName takes the place of selfSigned. "tls: false" needs "access: open", which also
+  # drops the login.
   tls:
     selfSigned: true
   # Unless the destination names a place, backups go to the claim that backupClaim describes.

@@ -12,10 +12,11 @@ import sys.storage.raft.client.kv.Outcome;
 
 /**
  * Increments a counter safely, even if many clients do so at once. The program reads the counter,
- * and then writes it on the condition that no other client has written it since. Run it with
+ * and then writes it on the condition that no other client has written it since. Start {@code make
+ * store}, and run it with
  *
  * <pre>
- * java -cp "$(cat test-harness/lab/target/classpath)" examples/client/Counter.java http://127.1.0.1:8080 …
+ * java -cp "$(cat test-harness/lab/target/classpath)" examples/client/Counter.java http://127.0.0.1:8080
  * </pre>
  */
 public final class Counter {

@@ -1,9 +1,12 @@
 #!/bin/sh
 # Uses the key-value API with curl. NODE can be any member, because followers forward to the leader.
 #   kubectl port-forward demo-0 8080 &
-# On the local test cluster, set NODE=http://POD-IP:8080 instead (kubectl get pods -o wide).
+# On the local test cluster, set MEMBER to a pod's address instead (kubectl get pods -o wide).
 set -eu
-NODE=${NODE:-http://127.0.0.1:8080}
+MEMBER=${MEMBER:-127.0.0.1}
+NODE=${NODE:-http://$MEMBER:8080}
+# A member asks for no login on a connection from its own loopback address.
+curl() { command curl --interface "$MEMBER" "$@"; }
 
 echo "write a key twice:"
 curl -fsS -X PUT "$NODE/kv/greeting" -H 'Content-Type: application/json' -d '{"value":"hello"}' && echo

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Uses a RaftCluster with etcdctl. First run this in another terminal:
 #   kubectl port-forward service/demo-client 2379
-# On the local test cluster, set ETCDCTL_ENDPOINTS=http://POD-IP:2379 instead (kubectl get pods -o wide).
+# It also works with the member of "make store".
 set -eu
 export ETCDCTL_ENDPOINTS="${ETCDCTL_ENDPOINTS:-http://127.0.0.1:2379}"
 

@@ -55,6 +55,10 @@ spec:
       name: Read
       priority: 1
       type: integer
+    - jsonPath: .status.access
+      name: Access
+      priority: 1
+      type: string
     - jsonPath: .status.standby.role
       name: Role
       priority: 1
@@ -65,6 +69,13 @@ spec:
         properties:
           spec:
             properties:
+              access:
+                description: "Who may use the cluster. closed: the members require TLS and a login, and the operator generates what tls and auth leave unset. open: they have only the protection that tls and auth ask for. If unset, a new cluster is closed, and a running one keeps its mode"
+                maxLength: 8
+                type: string
+                x-kubernetes-validations:
+                - messageExpression: "'access ' + self + ' is unknown: use closed or open'"
+                  rule: "self in ['closed', 'open']"
               acknowledgeUnsafe:
                 default: false
                 description: Must be true to use an unsafe mode. Unsafe modes lose acknowledged writes
@@ -410,7 +421,7 @@ spec:
                 description: Annotations for every object that the operator creates
                 type: object
               auth:
-                description: "Enables authentication, with root's password from a Secret"
+                description: "Requires a login, with root's password from your Secret. If unset, the operator generates the Secret NAME-raft-root for a closed cluster, unless tls.clientCertificates is true"
                 properties:
                   rootPasswordSecret:
                     description: The Secret with the password of the user root
@@ -1186,7 +1197,7 @@ spec:
                 - messageExpression: '''storageSize '' + self + '' is not a size like 1Gi'''
                   rule: isQuantity(self) && !quantity(self).isLessThan(quantity('1Ki'))
               tls:
-                description: "Enables TLS for member and client connections. If unset, connections are in plain text. TLS can be enabled or disabled while the cluster is running"
+                description: "The certificate for member and client connections. If unset, the operator issues one for a closed cluster, and an open one uses plain text. It can change while the cluster is running"
                 properties:
                   clientCertificates:
                     default: false
@@ -1287,6 +1298,9 @@ spec:
             default:
               observedGeneration: -1
             properties:
+              access:
+                description: "The value of spec.access that is in effect: closed or open. The condition Closed says whether the members keep strangers out"
+                type: string
               caConfigMap:
                 description: "With TLS, the ConfigMap whose ca.crt verifies the members. It holds nothing else"
                 type: string
@@ -1444,6 +1458,9 @@ spec:
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
+              rootSecret:
+                description: "The Secret with root's password, if the operator sets that password"
+                type: string
               selector:
                 description: Label selector of the pods
                 type: string

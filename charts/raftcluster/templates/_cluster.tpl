@@ -59,6 +59,10 @@ affinity:
   {{- end }}
 {{- end }}
 
+{{- if and (not $spec.tls) (ne (toString $spec.access) "open") }}
+  {{- fail "spec.tls is off, but a closed cluster always has TLS: remove that value, or set spec.access=open, with which every pod can read and write all keys unless you set spec.auth" }}
+{{- end }}
+
 {{- if not $spec.image }}
   {{- $_ := set $spec "image" (printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion)) }}
 {{- end }}

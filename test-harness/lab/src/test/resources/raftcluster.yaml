@@ -5,6 +5,7 @@ metadata:
   name: test
 spec:
   replicas: 3
+  access: open
   image: local/raft-node:latest
   storageSize: 1Gi
   snapshotInterval: 1h

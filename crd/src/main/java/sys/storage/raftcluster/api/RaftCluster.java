@@ -68,6 +68,11 @@ import java.io.Serial;
     type = AdditionalPrinterColumn.Type.INTEGER,
     priority = 1)
 @AdditionalPrinterColumn(
+    name = "Access",
+    jsonPath = ".status.access",
+    type = AdditionalPrinterColumn.Type.STRING,
+    priority = 1)
+@AdditionalPrinterColumn(
     name = "Role",
     jsonPath = ".status.standby.role",
     type = AdditionalPrinterColumn.Type.STRING,

@@ -208,8 +208,7 @@ public record RaftClusterSpec(
                     + SettingLimits.MOST_HISTORY_REVISIONS)
         List<EnvVar> env,
     @JsonPropertyDescription(
-            "Enables TLS for member and client connections. If unset, connections are in plain"
-                + " text. TLS can be enabled or disabled while the cluster is running")
+            "The certificate for member and client connections. If unset, the operator issues one for a closed cluster, and an open one uses plain text. It can change while the cluster is running")
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = TlsSpec.class)
         TlsSpec tls,
     @JsonPropertyDescription("Backup destination and schedule")
@@ -257,7 +256,8 @@ public record RaftClusterSpec(
     @JsonPropertyDescription("Type and annotations of the Service NAME-client")
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = ClientServiceSpec.class)
         ClientServiceSpec clientService,
-    @JsonPropertyDescription("Enables authentication, with root's password from a Secret")
+    @JsonPropertyDescription(
+            "Requires a login, with root's password from your Secret. If unset, the operator generates the Secret NAME-raft-root for a closed cluster, unless tls.clientCertificates is true")
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = AuthSpec.class)
         AuthSpec auth,
     @JsonPropertyDescription(
@@ -308,7 +308,18 @@ public record RaftClusterSpec(
                 "'metricsPort %d is used by another API of the members: choose another port, such"
                     + " as 2381'.format([self])")
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-        int metricsPort) {
+        int metricsPort,
+    @JsonPropertyDescription(
+            "Who may use the cluster. closed: the members require TLS and a login, and the operator"
+                + " generates what tls and auth leave unset. open: they have only the protection that"
+                + " tls and auth ask for. If unset, a new cluster is closed, and a running one keeps"
+                + " its mode")
+        @Size(max = 8)
+        @ValidationRule(
+            value = "self in ['closed', 'open']",
+            messageExpression = "'access ' + self + ' is unknown: use closed or open'")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        String access) {
 
   /** Variables of a node's container that only the operator sets. */
   public static final String RESERVED_NAMES =
@@ -352,12 +363,16 @@ public record RaftClusterSpec(
     healing = healing == null ? HealingSpec.NONE : healing;
     historyRetention = historyRetention == null ? "" : historyRetention;
     clientService = clientService == null ? ClientServiceSpec.DEFAULTS : clientService;
+    access = access == null ? "" : access;
     auth = auth == null ? AuthSpec.NONE : auth;
     watchProgressNotifyInterval =
         watchProgressNotifyInterval == null ? "" : watchProgressNotifyInterval;
   }
 
-  /** A specification without TLS, backups, read replicas, a primary and healing. */
+  /**
+   * The specification of an open cluster without TLS, backups, read replicas, a primary and
+   * healing.
+   */
   public RaftClusterSpec(
       int replicas,
       String image,
@@ -420,7 +435,8 @@ public record RaftClusterSpec(
         false,
         0,
         "",
-        0);
+        0,
+        Protection.OPEN);
   }
 
   /** The same order in every process: what is built from it is compared as text. */

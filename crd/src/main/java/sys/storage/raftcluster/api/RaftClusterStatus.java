@@ -61,6 +61,13 @@ public record RaftClusterStatus(
             "With TLS, the ConfigMap whose ca.crt verifies the members. It holds nothing else")
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         String caConfigMap,
+    @JsonPropertyDescription(
+            "The value of spec.access that is in effect: closed or open. The condition Closed says whether the members keep strangers out")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        String access,
+    @JsonPropertyDescription("The Secret with root's password, if the operator sets that password")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        String rootSecret,
     @JsonPropertyDescription("Current members, and the pods of joining or removed members")
         List<MemberStatus> members,
     @JsonPropertyDescription("Safety violations that the members detected in an unsafe mode")
@@ -112,6 +119,8 @@ public record RaftClusterStatus(
           "",
           "",
           "",
+          "",
+          "",
           List.of(),
           List.of(),
           StandbyState.NONE,
@@ -131,6 +140,8 @@ public record RaftClusterStatus(
     image = image == null ? "" : image;
     endpoint = endpoint == null ? "" : endpoint;
     caConfigMap = caConfigMap == null ? "" : caConfigMap;
+    access = access == null ? "" : access;
+    rootSecret = rootSecret == null ? "" : rootSecret;
     members = members == null ? List.of() : List.copyOf(members);
     violations = violations == null ? List.of() : List.copyOf(violations);
     standby = standby == null ? StandbyState.NONE : standby;
@@ -173,6 +184,8 @@ public record RaftClusterStatus(
         image,
         endpoint,
         caConfigMap,
+        access,
+        rootSecret,
         members,
         violations,
         standby,

@@ -45,6 +45,7 @@ final class Definition {
           "Joint",
           "Tolerates",
           "Read",
+          "Access",
           "Role",
           "Location");
 

@@ -30,11 +30,14 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.operator.backup.RestorePodRunner;
+import sys.storage.raftcluster.operator.login.RootSecret;
+import sys.storage.raftcluster.operator.observe.PrimarySecret;
 import sys.storage.raftcluster.operator.report.ClusterEvent;
 import sys.storage.raftcluster.operator.tls.TlsObjects;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsSecretContents;
 import sys.storage.raftcluster.operator.tls.TlsStage;
+import sys.storage.raftcluster.operator.watch.ByName;
 import sys.storage.raftcluster.operator.workload.ClaimOwner;
 import sys.storage.raftcluster.operator.workload.DesiredObjects;
 import sys.storage.raftcluster.operator.workload.DisruptionBudget;
@@ -104,11 +107,21 @@ public final class ApiServerWrites implements KubernetesWrites {
     }
     boolean hasPods =
         managedObject == ManagedObject.STATEFUL_SET || managedObject == ManagedObject.READ_REPLICAS;
+    var names = new Names(cluster.getMetadata().getName());
     var objects = new DesiredObjects(cluster, set, hasPods && givesCertificates(cluster));
     HasMetadata wanted =
-        managedObject == ManagedObject.ADMIN_SECRET
-            ? objects.adminSecret(adminSecret(cluster), clock.instant())
-            : objects.build(managedObject, replicas, budget);
+        switch (managedObject) {
+          case ADMIN_SECRET ->
+              objects.adminSecret(secret(cluster, names.adminSecret()), clock.instant());
+          case ROOT_SECRET -> rootSecret(cluster).wanted(secret(cluster, names.rootSecret()));
+          case PEER_SERVICE,
+              CLIENT_SERVICE,
+              DISRUPTION_BUDGET,
+              STATEFUL_SET,
+              READ_SERVICE,
+              READ_REPLICAS ->
+              objects.build(managedObject, replicas, budget);
+        };
     if (managedObject == ManagedObject.STATEFUL_SET) {
       wanted
           .getMetadata()
@@ -174,13 +187,19 @@ public final class ApiServerWrites implements KubernetesWrites {
     return new RestorePodRunner(client, clock).work(cluster, node, clusterId, operatorEpoch);
   }
 
-  private Optional<Secret> adminSecret(RaftCluster cluster) {
-    return Optional.ofNullable(
-        client
-            .secrets()
-            .inNamespace(cluster.getMetadata().getNamespace())
-            .withName(new Names(cluster.getMetadata().getName()).adminSecret())
-            .get());
+  private RootSecret rootSecret(RaftCluster cluster) {
+    Optional<Secret> ofPrimary =
+        Optional.of(cluster.getSpec().replicaOf().secretName())
+            .filter(name -> !name.isEmpty())
+            .flatMap(name -> secret(cluster, name));
+    return new RootSecret(
+        cluster,
+        TlsObjects.read(client, cluster),
+        PrimarySecret.access(cluster, ofPrimary).asOptional());
+  }
+
+  private Optional<Secret> secret(RaftCluster cluster, String name) {
+    return ByName.get(client.secrets().inNamespace(cluster.getMetadata().getNamespace()), name);
   }
 
   private void delete(HasMetadata object, String version, String propagation) {

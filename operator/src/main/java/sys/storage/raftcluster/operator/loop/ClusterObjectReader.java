@@ -24,7 +24,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import sys.storage.raftcluster.api.PasswordSecret;
+import sys.storage.raftcluster.api.Protection;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.observe.CreationFailures;
 import sys.storage.raftcluster.operator.observe.KubernetesObjects;
@@ -118,12 +118,12 @@ record ClusterObjectReader(
    * the API server, because it may exist without the labels that the watches select.
    */
   KubernetesObjects fresh() {
+    readRootPassword();
     Map<ManagedObject, HasMetadata> pieces = pieces(this::read);
     memory
         .certificates()
         .saw(cluster.getMetadata().getUid(), TlsObjects.read(context.getClient(), cluster));
     readPrimaryAccess();
-    readRootPassword();
     Collection<Pod> pods = listed(Pod.class);
     return objects(
         pieces,
@@ -151,9 +151,15 @@ record ClusterObjectReader(
 
   private void readRootPassword() {
     String uid = cluster.getMetadata().getUid();
-    if (cluster.getSpec().auth().asked()) {
-      PasswordSecret source = cluster.getSpec().auth().rootPasswordSecret();
-      memory.rootPasswords().saw(uid, RootPassword.of(source, get(Secret.class, source.name())));
+    Protection protection = Protection.of(cluster);
+    if (protection.auth().asked()) {
+      Optional<Secret> secret = get(Secret.class, protection.auth().rootPasswordSecret().name());
+      memory
+          .rootPasswords()
+          .saw(
+              uid,
+              RootPassword.of(cluster, secret),
+              secret.filter(_ -> protection.generatesRoot()));
     } else {
       memory.rootPasswords().forget(uid);
     }
@@ -288,6 +294,9 @@ record ClusterObjectReader(
     var names = new Names(cluster.getMetadata().getName());
     Map<ManagedObject, HasMetadata> pieces = new EnumMap<>(ManagedObject.class);
     for (ManagedObject managedObject : ManagedObject.values()) {
+      if (!managedObject.isManagedFor(cluster)) {
+        continue;
+      }
       // Most clusters have no read replicas, so avoid asking the API server for those objects. If
       // any are left over from an earlier spec, they appear in the cache soon enough.
       boolean leftOver = managedObject.isForReadReplicas() && cluster.getSpec().readReplicas() == 0;
@@ -300,7 +309,7 @@ record ClusterObjectReader(
 
   private static Class<? extends HasMetadata> typeOf(ManagedObject managedObject) {
     return switch (managedObject) {
-      case ADMIN_SECRET -> Secret.class;
+      case ADMIN_SECRET, ROOT_SECRET -> Secret.class;
       case PEER_SERVICE, CLIENT_SERVICE, READ_SERVICE -> Service.class;
       case STATEFUL_SET, READ_REPLICAS -> StatefulSet.class;
       case DISRUPTION_BUDGET -> PodDisruptionBudget.class;
@@ -312,7 +321,10 @@ record ClusterObjectReader(
    */
   private Optional<? extends HasMetadata> cached(Class<? extends HasMetadata> type, String name) {
     if (type == Secret.class) {
-      return memory.secrets().last(cluster.getMetadata().getUid());
+      String uid = cluster.getMetadata().getUid();
+      return isRootSecret(name)
+          ? memory.rootPasswords().generated(uid)
+          : memory.secrets().last(uid);
     }
     return context
         .getSecondaryResourcesAsStream(type)
@@ -321,6 +333,9 @@ record ClusterObjectReader(
   }
 
   private Optional<? extends HasMetadata> read(Class<? extends HasMetadata> type, String name) {
+    if (type == Secret.class && isRootSecret(name)) {
+      return cached(type, name); // It has just been read for its password.
+    }
     if (type == Secret.class) {
       Optional<Secret> secret = get(Secret.class, name);
       memory.secrets().saw(cluster.getMetadata().getUid(), secret);
@@ -333,6 +348,10 @@ record ClusterObjectReader(
             || (type == Service.class && Labels.servingMember(cluster).isPresent());
     Optional<? extends HasMetadata> shown = decisive ? Optional.empty() : cached(type, name);
     return shown.isPresent() ? shown : get(type, name);
+  }
+
+  private boolean isRootSecret(String name) {
+    return name.equals(new Names(cluster.getMetadata().getName()).rootSecret());
   }
 
   private <R extends HasMetadata> Optional<R> get(Class<R> type, String name) {

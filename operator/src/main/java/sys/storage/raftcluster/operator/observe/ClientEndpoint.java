@@ -3,7 +3,6 @@ package sys.storage.raftcluster.operator.observe;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.tls.MemberHostNames;
 import sys.storage.raftcluster.operator.tls.TlsStage;
-import sys.storage.raftcluster.operator.workload.Ports;
 
 /** The URL at which clients reach a cluster's etcd API. */
 public final class ClientEndpoint {
@@ -11,9 +10,7 @@ public final class ClientEndpoint {
 
   /** While TLS is turned on or off, the URL has a scheme that every member accepts. */
   public static String of(RaftCluster cluster, Observation seen) {
-    return "%s://%s:%d"
-        .formatted(
-            usesTls(seen) ? "https" : "http", MemberHostNames.of(cluster).clients(), Ports.ETCD);
+    return MemberHostNames.of(cluster).endpoint(usesTls(seen));
   }
 
   public static boolean usesTls(Observation seen) {

@@ -29,7 +29,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.workload.AdminSecretContents;
+import sys.storage.raftcluster.operator.login.RootSecret;
 import sys.storage.raftcluster.operator.workload.ClaimOwner;
 import sys.storage.raftcluster.operator.workload.ClaimTemplates;
 import sys.storage.raftcluster.operator.workload.DesiredObjects;
@@ -41,6 +41,7 @@ import sys.storage.raftcluster.operator.workload.MemoryGuard;
 import sys.storage.raftcluster.operator.workload.Names;
 import sys.storage.raftcluster.operator.workload.Ownership;
 import sys.storage.raftcluster.operator.workload.PodMetadata;
+import sys.storage.raftcluster.operator.workload.SecretTexts;
 import sys.storage.raftcluster.operator.workload.ServingLabel;
 import sys.storage.raftcluster.operator.workload.VolumeApproval;
 
@@ -173,6 +174,9 @@ public record KubernetesObjects(
     var tls = ObservedTls.of(cluster, set, pods, memory, now);
     boolean certified = tls.stage().givesCertificates();
     var objects = new DesiredObjects(cluster, set, certified);
+    ObservedPrimary primary = memory.primaries().last(uid, now);
+    var root =
+        new RootSecret(cluster, memory.certificates().last(uid), primary.access().asOptional());
     var versions = new EnumMap<ManagedObject, String>(ManagedObject.class);
     pieces.forEach((managedObject, found) ->
         versions.put(managedObject, found.getMetadata().getResourceVersion()));
@@ -183,6 +187,7 @@ public record KubernetesObjects(
       boolean wantedNoMore =
           managedObject.isForReadReplicas() && cluster.getSpec().readReplicas() == 0;
       if (taken.containsKey(managedObject)
+          || !managedObject.isManagedFor(cluster)
           || (wantedNoMore && !pieces.containsKey(managedObject))) {
         continue;
       }
@@ -196,7 +201,9 @@ public record KubernetesObjects(
                   wantedNoMore
                       ? Optional.of("the spec requests no read replicas")
                       : found instanceof Secret secret
-                          ? difference(objects, secret, now)
+                          ? managedObject == ManagedObject.ROOT_SECRET
+                              ? root.difference(secret)
+                              : difference(objects, secret, now)
                           : memory
                               .comparisons()
                               .difference(
@@ -237,14 +244,14 @@ public record KubernetesObjects(
         former,
         memory.secrets().all(uid),
         tls,
-        memory.primaries().last(uid, now),
+        primary,
         rollout,
         memory.rootPasswords().last(cluster, pods, now));
   }
 
   /** Compares the admin Secret. Not cached, because an old secret expires with time. */
   private static Optional<String> difference(DesiredObjects objects, Secret found, Instant now) {
-    return AdminSecretContents.difference(objects.adminSecret(Optional.of(found), now), found);
+    return SecretTexts.difference(objects.adminSecret(Optional.of(found), now), found);
   }
 
   private static Optional<String> difference(HasMetadata wanted, HasMetadata found) {

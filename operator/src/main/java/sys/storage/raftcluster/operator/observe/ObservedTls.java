@@ -12,6 +12,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import sys.storage.raftcluster.api.Protection;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.tls.AuthorityChange;
 import sys.storage.raftcluster.operator.tls.CertificateRefusal;
@@ -118,8 +119,8 @@ public record ObservedTls(
             .collect(toSet());
     Optional<MemberKeyMaterial> shown = certificates.shown();
     return new ObservedTls(
-        cluster.getSpec().tls().asked(),
-        cluster.getSpec().tls().selfSigned(),
+        Protection.of(cluster).tls().asked(),
+        Protection.of(cluster).tls().selfSigned(),
         stage,
         template(set, names),
         certified,

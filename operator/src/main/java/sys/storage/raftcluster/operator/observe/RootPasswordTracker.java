@@ -3,12 +3,14 @@ package sys.storage.raftcluster.operator.observe;
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import sys.storage.raftcluster.api.Protection;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.workload.AuthSupport;
 import sys.storage.raftcluster.operator.workload.Names;
@@ -22,9 +24,11 @@ public final class RootPasswordTracker {
   private static final Duration SHORT_PAUSE = Duration.ofSeconds(1);
   private static final Duration LONG_PAUSE = Duration.ofSeconds(10);
   private static final Known UNREAD =
-      new Known(new LookupResult.Unreachable<>("the Secret in spec.auth has not been read yet"));
+      new Known(new LookupResult.Unreachable<>("root's Secret has not been read yet"));
 
   private final Map<String, Known> known = new ConcurrentHashMap<>();
+
+  private final Map<String, Secret> generated = new ConcurrentHashMap<>();
 
   private record Known(
       LookupResult<RootPassword> password, int failures, Instant failedAt, String why) {
@@ -34,10 +38,20 @@ public final class RootPasswordTracker {
     }
   }
 
-  /** Records a fresh read. A changed Secret is tried at once. */
-  public void saw(String cluster, LookupResult<RootPassword> password) {
+  /**
+   * Records a fresh read. A changed Secret is tried at once.
+   *
+   * @param own the Secret, if the operator generates it
+   */
+  public void saw(String cluster, LookupResult<RootPassword> password, Optional<Secret> own) {
+    generated.compute(cluster, (_, _) -> own.orElse(null));
     known.merge(
         cluster, new Known(password), (old, fresh) -> old.password.equals(password) ? old : fresh);
+  }
+
+  /** Returns the Secret that the operator generates, as last read. */
+  public Optional<Secret> generated(String cluster) {
+    return Optional.ofNullable(generated.get(cluster));
   }
 
   public void failed(String cluster, String why, Instant now) {
@@ -48,9 +62,9 @@ public final class RootPasswordTracker {
     known.computeIfPresent(cluster, (_, it) -> new Known(it.password));
   }
 
-  /** Returns empty for a cluster without {@code spec.auth}. */
+  /** Returns empty for a cluster that requires no login. */
   Optional<ObservedAuth> last(RaftCluster cluster, Collection<Pod> pods, Instant now) {
-    if (!cluster.getSpec().auth().asked()) {
+    if (!Protection.of(cluster).auth().asked()) {
       return Optional.empty();
     }
     Known found = known.getOrDefault(cluster.getMetadata().getUid(), UNREAD);
@@ -74,8 +88,9 @@ public final class RootPasswordTracker {
         .anyMatch(it -> it.getName().equals(Names.CONTAINER) && image.equals(it.getImage()));
   }
 
-  /** Forgets a cluster that is gone, or has no {@code spec.auth}. */
+  /** Forgets a cluster that is gone, or requires no login. */
   public void forget(String cluster) {
     known.remove(cluster);
+    generated.remove(cluster);
   }
 }

@@ -11,8 +11,9 @@ import sys.storage.raftcluster.operator.reason.AuthReason;
 import sys.storage.raftcluster.operator.workload.AuthSupport;
 
 /**
- * Puts {@code spec.auth} into effect. The members themselves refuse clients until then, so nothing
- * here has to be quick to be safe. A standby gets its users from its primary instead.
+ * Turns authentication on, with the password in root's Secret. The members themselves refuse
+ * clients until then, so nothing here has to be quick to be safe. A standby gets its users from its
+ * primary instead.
  */
 public final class Authentication {
 
@@ -76,9 +77,10 @@ public final class Authentication {
         .map(target -> new Action.TransferLeader(situation.addressee(), target, false, false));
   }
 
-  /** Waits until {@code spec.auth} is in effect. */
+  /** Waits until root has its password. */
   static Optional<Action.Hold> awaited(Situation situation) {
-    var waiting = Action.Hold.atRest(HoldReason.WAITING_FOR_AUTH, "spec.auth is not in effect yet");
+    var waiting =
+        Action.Hold.atRest(HoldReason.WAITING_FOR_AUTH, "root does not have its password yet");
     return obstacle(situation).or(() -> pending(situation).map(_ -> waiting));
   }
 
@@ -90,7 +92,7 @@ public final class Authentication {
         .map(hold -> Action.Hold.asBefore(hold.reason(), hold.text()));
   }
 
-  /** Returns what keeps {@code spec.auth} from taking effect, if a person has to fix it. */
+  /** Returns what keeps root from getting its password, if a person has to fix it. */
   public static Optional<Action.Hold> obstacle(Situation situation) {
     return tooOld(situation)
         .or(() ->
@@ -114,7 +116,7 @@ public final class Authentication {
         .map(_ ->
             refused(
                 "a standby gets its users from its primary, where authentication is off:"
-                    + " enable it there, or remove spec.auth"));
+                    + " enable it there, or set spec.access: open without spec.auth"));
   }
 
   private static Optional<Action.Hold> tooOld(Situation situation) {

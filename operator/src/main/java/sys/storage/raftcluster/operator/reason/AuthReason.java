@@ -2,7 +2,7 @@ package sys.storage.raftcluster.operator.reason;
 
 import java.util.List;
 
-/** Reasons that concern {@code spec.auth}. */
+/** Reasons that concern logins. */
 public enum AuthReason implements Reason {
   SET_ROOT_PASSWORD(
       "SetRootPassword",
@@ -15,18 +15,32 @@ public enum AuthReason implements Reason {
       ReportedIn.EVENTS),
   WAITING_FOR_AUTH(
       "WaitingForAuth",
-      "`spec.auth` is not in effect yet. The operator keeps trying.",
+      "Root does not have the password of its Secret yet. The operator keeps trying.",
       ReportedIn.PROGRESSING),
   ROOT_PASSWORD_UNUSABLE(
       "RootPasswordUnusable",
-      "The Secret in `spec.auth.rootPasswordSecret` is missing, or has no password of 1 to 72"
+      "Root's Secret is missing, or has no password of 1 to 72"
           + " bytes. A new cluster serves no client, and a running one stays as it is.",
       ReportedIn.DEGRADED),
   AUTH_REFUSED(
       "AuthRefused",
-      "`spec.auth` cannot take effect: the image is too old, the primary of this standby has"
+      "Logins cannot take effect: the image is too old, the primary of this standby has"
           + " authentication off, or the leader refuses. The message gives the remedy.",
-      ReportedIn.DEGRADED);
+      ReportedIn.DEGRADED),
+  LOGIN_REQUIRED(
+      "LoginRequired",
+      "Every member that answers asks its clients for a login or a certificate.",
+      ReportedIn.CLOSED),
+  OPEN_TO_ALL(
+      "OpenToAll",
+      "Every pod that can reach the cluster can read and write all keys. See [how to close it](../operate/security.md#close-an-open-cluster).",
+      ReportedIn.CLOSED),
+  CLOSING(
+      "Closing",
+      "The spec asks for a login or a certificate, but a member still serves clients without one.",
+      ReportedIn.CLOSED),
+  ACCESS_UNKNOWN(
+      "AccessUnknown", "No member answers, so the condition is `Unknown`.", ReportedIn.CLOSED);
 
   @SuppressWarnings("ImmutableEnumChecker") // Its list is unmodifiable.
   private final Description description;

@@ -40,6 +40,9 @@ public enum ReportedIn {
       "StorageRetained", "This condition exists only as a warning, and is then `False`."),
   VOLUMES_GROWN(
       "VolumesGrown", "This condition exists only while growth is refused, and is then `False`."),
+  CLOSED(
+      "Closed",
+      "This condition says whether the members refuse clients without credentials. It does not affect `Ready`."),
   ENCRYPTED(
       "Encrypted",
       "This condition is absent if [TLS](../operate/security.md) is off. While the Secret"

@@ -8,7 +8,7 @@ public enum UserReason implements Reason {
       "LoginWorks", "The store has the user as described, and the Secret has its credentials."),
   NOT_ENFORCED(
       "NotEnforced",
-      "The user is ready, but the cluster has authentication off, so any client can use any key. Set `spec.auth` of the RaftCluster. Quotas hold regardless."),
+      "The user is ready, but the cluster has authentication off, so any client can use any key. Set `spec.access: closed` in the RaftCluster, or `spec.auth` if it requires client certificates. Quotas hold regardless."),
   NO_CLUSTER("NoCluster", "The namespace has no RaftCluster with the name in `spec.cluster`."),
   CLUSTER_INACTIVE(
       "ClusterInactive",

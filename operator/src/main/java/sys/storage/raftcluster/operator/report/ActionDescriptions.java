@@ -135,7 +135,7 @@ public final class ActionDescriptions {
               ? "give %s the access to the primary".formatted(node.pod())
               : "delete the access to the former primary from %s".formatted(node.pod());
       case Action.SetRootPassword _ ->
-          "ensure that authentication is on, and that root has the password in spec.auth";
+          "ensure that authentication is on, and that root has the password in its Secret";
       case Action.Follow _ -> "make the cluster a standby of the primary in spec.replicaOf";
       case Action.Promote _ -> "promote the standby, because spec.replicaOf was removed";
       case Action.Confirm(var _, String code) ->
@@ -175,6 +175,7 @@ public final class ActionDescriptions {
   static String kind(ManagedObject managedObject) {
     return switch (managedObject) {
       case ADMIN_SECRET -> "secret of the admin API";
+      case ROOT_SECRET -> "Secret of root";
       case PEER_SERVICE -> "service for peers";
       case CLIENT_SERVICE -> "service for clients";
       case DISRUPTION_BUDGET -> "disruption budget";

@@ -48,7 +48,8 @@ final class Conditions {
                 condition(it, StatusReader.PROGRESSING, progressing(it)),
                 condition(it, DEGRADED, degraded(it)),
                 condition(it, SAFETY_MODE, safetyMode(it.desired().safetyMode())),
-                FaultTolerance.condition(it)),
+                FaultTolerance.condition(it),
+                ClosedCondition.of(it)),
             it.waitConditions().of(SpecProgress.of(it)),
             TlsCondition.of(it).map(verdict -> condition(it, ENCRYPTED, verdict)).stream(),
             // A refused volume expansion also gets its own condition, because Degraded shows only

@@ -17,6 +17,7 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.JointState;
 import sys.storage.raftcluster.api.MemberStatus;
 import sys.storage.raftcluster.api.Phase;
+import sys.storage.raftcluster.api.Protection;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.ReconfigStep;
 import sys.storage.raftcluster.operator.observe.ClientEndpoint;
@@ -51,6 +52,7 @@ public final class StatusReport {
     Optional<NodeStatus> leader = situation.map(Situation::leader);
     ReconfigStep step = it.step();
     Phase phase = Phases.of(it);
+    Protection protection = Protection.of(it.cluster());
     return new RaftClusterStatus(
         it.cluster().getMetadata().getGeneration(),
         phase,
@@ -73,6 +75,8 @@ public final class StatusReport {
         provenImage(it),
         ClientEndpoint.of(it.cluster(), it.seen()),
         before.caConfigMap(),
+        protection.access(),
+        protection.auth().rootPasswordSecret().name(),
         situation.map(s -> members(it, s)).orElse(before.members()),
         violations(it),
         StandbyReport.of(it).state(),

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raft.client.tls.TlsMode;
+import sys.storage.raftcluster.api.Protection;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedTls;
@@ -44,7 +45,7 @@ final class TlsCondition {
         .toList();
   }
 
-  private static Stream<NodeStatus> members(Observation seen) {
+  static Stream<NodeStatus> members(Observation seen) {
     return Stream.concat(
         seen.answering(),
         seen.readReplicas().stream().flatMap(replica -> replica.node().asOptional().stream()));
@@ -52,7 +53,7 @@ final class TlsCondition {
 
   /** Returns the members that use other files than the Secret's. Earlier releases cannot tell. */
   private static List<String> usingOldFiles(ReportInputs it, ObservedTls tls) {
-    boolean clientCertificates = it.cluster().getSpec().tls().clientCertificates();
+    boolean clientCertificates = Protection.of(it.cluster()).tls().clientCertificates();
     Optional<String> wanted =
         tls.access().identity().map(files -> TlsFiles.digest(files.texts(), clientCertificates));
     return members(it.seen())
@@ -76,7 +77,7 @@ final class TlsCondition {
       return new Conditions.Verdict(
           required,
           TlsReason.TURNING_OFF,
-          "spec.tls was removed: the members switch back to plain text, one at a time");
+          "the spec asks for no TLS: the members switch back to plain text, one at a time");
     }
     if (required && tls.authorityChange().isPresent()) {
       return changing(tls.authorityChange().get(), TlsSecret.MEMBERS.nameIn(it.desired().names()));

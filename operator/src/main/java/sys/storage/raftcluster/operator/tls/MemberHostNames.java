@@ -6,6 +6,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.workload.Names;
+import sys.storage.raftcluster.operator.workload.Ports;
 
 /** The names by which members and clients call the members of one cluster. */
 public record MemberHostNames(Names names, String namespace) {
@@ -51,5 +52,10 @@ public record MemberHostNames(Names names, String namespace) {
     }
     all.add("localhost");
     return all;
+  }
+
+  /** Returns the URL of the etcd API. */
+  public String endpoint(boolean tls) {
+    return "%s://%s:%d".formatted(tls ? "https" : "http", clients(), Ports.ETCD);
   }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import sys.storage.raftcluster.api.Protection;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.watch.ByName;
 import sys.storage.raftcluster.operator.workload.Names;
@@ -47,14 +48,14 @@ public record TlsObjects(
     Optional<Secret> authority = own.apply(TlsSecret.AUTHORITY);
     Optional<Secret> members = own.apply(TlsSecret.MEMBERS);
     Optional<Secret> userAuthority =
-        members.isPresent() || cluster.getSpec().tls().asked()
+        members.isPresent() || Protection.of(cluster).tls().asked()
             ? own.apply(TlsSecret.USER_AUTHORITY)
             : Optional.empty();
     return new TlsObjects(
         authority.filter(it -> !Ownership.isForeign(cluster, it)),
         userAuthority.filter(it -> !Ownership.isForeign(cluster, it)),
         members.filter(it -> !Ownership.isForeign(cluster, it)),
-        Optional.of(cluster.getSpec().tls().secretName())
+        Optional.of(Protection.of(cluster).tls().secretName())
             .filter(name -> !name.isEmpty())
             .flatMap(name -> secret(client, cluster, name)),
         Stream.of(authority, userAuthority, members)

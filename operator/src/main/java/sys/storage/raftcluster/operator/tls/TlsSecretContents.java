@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import sys.storage.raft.client.tls.TlsFiles;
+import sys.storage.raftcluster.api.Protection;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.TlsSpec;
 import sys.storage.raftcluster.operator.reason.HealthReason;
@@ -35,7 +36,7 @@ public final class TlsSecretContents {
 
   public TlsSecretContents(RaftCluster cluster, TlsObjects found, Instant now) {
     this.cluster = cluster;
-    this.asked = cluster.getSpec().tls();
+    this.asked = Protection.of(cluster).tls();
     this.hosts = MemberHostNames.of(cluster);
     this.found = found;
     this.now = now;
@@ -251,10 +252,7 @@ public final class TlsSecretContents {
   private Secret empty(TlsSecret which) {
     var objects = new DesiredObjects(cluster, Optional.empty());
     String name = which.nameIn(hosts.names());
-    // The clients of retained data trust this CA, and may have certificates from it.
-    return which != TlsSecret.MEMBERS && cluster.getSpec().retainStorage()
-        ? objects.retainedSecret(name)
-        : objects.secret(name);
+    return which == TlsSecret.MEMBERS ? objects.secret(name) : objects.secretOfData(name);
   }
 
   private static Secret filled(Secret secret, Map<String, String> texts) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import sys.storage.raft.client.admin.QuotaStatus;
 import sys.storage.raft.client.admin.UsersApi;
 import sys.storage.raftcluster.api.RaftUser;
+import sys.storage.raftcluster.operator.login.LoginEntries;
 import sys.storage.raftcluster.operator.reason.UserReason;
 import sys.storage.raftcluster.operator.report.SpecState;
 import sys.storage.raftcluster.operator.watch.ByName;
@@ -92,7 +93,7 @@ final class UserPass {
     // Without any password, a certificate would log in. This one is known to nobody.
     return declared.hasPassword().orElse(true)
         ? declared
-        : store.declare(user, Optional.of(DrawnPasswords.draw()));
+        : store.declare(user, Optional.of(LoginEntries.drawPassword()));
   }
 
   /** After other refusals an earlier spec stays in effect, and its certificate with it. */
@@ -116,6 +117,6 @@ final class UserPass {
             UserReason.LOGIN_WORKS, "the user can log in with the Secret " + secret.name())
         : new SpecState.InEffect(
             UserReason.NOT_ENFORCED,
-            "authentication is off, so nothing is enforced except quotas, and any client can use any key: set spec.auth of the RaftCluster");
+            "authentication is off, so nothing is enforced except quotas, and any client can use any key: set spec.access: closed in the RaftCluster, or spec.auth if it requires client certificates");
   }
 }

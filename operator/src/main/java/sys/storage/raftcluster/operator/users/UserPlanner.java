@@ -12,6 +12,7 @@ import sys.storage.raft.client.tls.Certificates;
 import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raft.client.tls.UnusableFileException;
 import sys.storage.raftcluster.api.PasswordSecret;
+import sys.storage.raftcluster.api.Protection;
 import sys.storage.raftcluster.api.RaftUser;
 import sys.storage.raftcluster.api.RaftUserSpec;
 import sys.storage.raftcluster.operator.observe.LookupResult;
@@ -119,7 +120,7 @@ record UserPlanner(ObservedUser seen) {
   private static Optional<Password> passwordIn(Secret own) {
     return SecretPassword.read(
             "status.secretName",
-            new PasswordSecret(own.getMetadata().getName(), UserSecret.PASSWORD),
+            new PasswordSecret(own.getMetadata().getName(), Protection.PASSWORD),
             Optional.of(own))
         .asOptional()
         .map(text -> new Password(text, UserSecret.hasGivenPassword(own)));
@@ -128,7 +129,7 @@ record UserPlanner(ObservedUser seen) {
   /** Returns a certificate that all members accept, or empty if they ask for none. */
   private Optional<MemberKeyMaterial> certificate(Optional<MemberKeyMaterial> present, Instant now)
       throws Obstacle {
-    boolean asked = seen.cluster().getSpec().tls().clientCertificates();
+    boolean asked = Protection.of(seen.cluster()).tls().clientCertificates();
     if (!asked && !usesPassword(seen.user())) {
       throw new Obstacle(
           UserReason.CERTIFICATES_OFF,

@@ -6,28 +6,22 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raftcluster.api.RaftUser;
+import sys.storage.raftcluster.operator.login.LoginEntries;
 import sys.storage.raftcluster.operator.observe.ClientEndpoint;
 import sys.storage.raftcluster.operator.tls.MemberKeyMaterial;
 import sys.storage.raftcluster.operator.workload.Digest;
-import sys.storage.raftcluster.operator.workload.SecretTexts;
 
 /** The Secret from which an application takes everything that it needs to connect. */
 record UserSecret(RaftUser user) {
-  static final String PASSWORD = "password";
 
   private static final String GIVEN_PASSWORD = "storage.sys/given-password";
 
   private static final String LABEL = "storage.sys/user";
-
-  /** The variables for etcdctl expect the files here. */
-  private static final String MOUNT_PATH = "/etc/raft-user/";
 
   String name() {
     return user.getMetadata().getName() + "-raft-user";
@@ -49,41 +43,25 @@ record UserSecret(RaftUser user) {
 
   Secret build(
       UserStore store, Optional<Password> password, Optional<MemberKeyMaterial> certificate) {
-    var texts = new TreeMap<String, String>();
-    String endpoint = ClientEndpoint.of(store.cluster(), store.seen());
-    texts.put("endpoints", endpoint);
-    texts.put("ETCDCTL_ENDPOINTS", endpoint);
-    texts.put("username", user.getMetadata().getName());
-    password.ifPresent(it -> {
-      texts.put(PASSWORD, it.text());
-      texts.put("ETCDCTL_USER", user.getMetadata().getName());
-      texts.put("ETCDCTL_PASSWORD", it.text());
-    });
-    if (ClientEndpoint.usesTls(store.seen())) {
-      store
-          .seen()
-          .workload()
-          .tls()
-          .access()
-          .identity()
-          .ifPresent(it -> addFile(texts, "ETCDCTL_CACERT", TlsFiles.AUTHORITY, it));
-      certificate.ifPresent(it -> {
-        addFile(texts, "ETCDCTL_CERT", TlsFiles.CERTIFICATE, it);
-        addFile(texts, "ETCDCTL_KEY", TlsFiles.KEY, it);
-      });
-    }
-    texts.replaceAll((_, text) -> SecretTexts.encode(text));
+    SortedMap<String, String> texts =
+        new LoginEntries(
+                ClientEndpoint.of(store.cluster(), store.seen()),
+                user.getMetadata().getName(),
+                password.map(Password::text),
+                store
+                    .seen()
+                    .workload()
+                    .tls()
+                    .access()
+                    .identity()
+                    .filter(_ -> ClientEndpoint.usesTls(store.seen())),
+                certificate)
+            .data();
     return new SecretBuilder()
         .withMetadata(metadata(texts.keySet(), password.filter(Password::given).isPresent()))
         .withType("Opaque")
         .withData(texts)
         .build();
-  }
-
-  private static void addFile(
-      Map<String, String> texts, String variable, String file, MemberKeyMaterial from) {
-    texts.put(file, Objects.requireNonNull(from.texts().get(file)));
-    texts.put(variable, MOUNT_PATH + file);
   }
 
   private ObjectMeta metadata(Set<String> keys, boolean givenPassword) {

@@ -14,6 +14,7 @@ import sys.storage.raft.client.admin.UsersApi;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.client.settings.QuotaSizes;
 import sys.storage.raftcluster.api.PrefixSpec;
+import sys.storage.raftcluster.api.Protection;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftUser;
 import sys.storage.raftcluster.operator.act.OperatorEpoch;
@@ -46,7 +47,7 @@ record UserStore(RaftCluster cluster, Observation seen, AdminClients nodes, Oper
                             .featureLevel()
                             .filter(it -> FeatureLevel.HOLDERS.isActiveAt(it.highest()))
                             .map(_ -> true))));
-    if (cluster.getSpec().auth().asked() && !declared.authEnabled()) {
+    if (Protection.of(cluster).auth().asked() && !declared.authEnabled()) {
       throw waiting("it has not enabled authentication yet");
     }
     if (seen.pods().values().stream().noneMatch(ObservedPod::ready)) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import sys.storage.raft.client.admin.UsersApi;
+import sys.storage.raftcluster.api.Protection;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.act.OperatorEpoch;
 import sys.storage.raftcluster.operator.observe.AdminClients;
@@ -63,7 +64,7 @@ public final class UserStores {
   /** Members begin to ask for certificates only if the spec does, so a "no" serves all users. */
   List<UsersApi.ClientTrust> clientTrust(UserStore store) throws Obstacle {
     String uid = store.cluster().getMetadata().getUid();
-    boolean asked = store.cluster().getSpec().tls().clientCertificates();
+    boolean asked = Protection.of(store.cluster()).tls().clientCertificates();
     if (!ClientEndpoint.usesTls(store.seen())
         || (!asked && store.seen().equals(withoutCertificates.get(uid)))) {
       return List.of(UsersApi.ClientTrust.NONE);

@@ -90,18 +90,6 @@ public final class AdminSecretContents {
     wanted.getMetadata().setAnnotations(annotations);
   }
 
-  /** Describes how the Secrets differ, without revealing a secret. */
-  public static Optional<String> difference(Secret wanted, Secret found) {
-    return wanted.getData().entrySet().stream()
-            .allMatch(entry -> entry.getValue().equals(found.getData().get(entry.getKey())))
-        ? Drift.between(withoutData(wanted), withoutData(found))
-        : Optional.of("its secrets differ from the desired ones");
-  }
-
-  private static Secret withoutData(Secret secret) {
-    return secret.toBuilder().withData(Map.of()).build();
-  }
-
   private static boolean overlaps(String since, Instant now) {
     try {
       return Instant.parse(since).plus(OVERLAP).isAfter(now);

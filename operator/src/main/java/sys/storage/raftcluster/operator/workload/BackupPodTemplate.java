@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import sys.storage.raftcluster.api.DestinationSpec;
+import sys.storage.raftcluster.api.Protection;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterSpec;
 import sys.storage.raftcluster.api.RaftClusterStatus;
@@ -74,7 +75,7 @@ record BackupPodTemplate(RaftCluster cluster, DestinationSpec destination) {
             .endOwnerReference()
             .endMetadata()
             .withSpec(
-                task.needs.callsMembers() && spec.tls().asked()
+                task.needs.callsMembers() && Protection.of(cluster).tls().asked()
                     ? TlsMount.addTo(plain, names())
                     : plain)
             .build();

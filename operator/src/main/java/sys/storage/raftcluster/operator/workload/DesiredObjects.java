@@ -110,8 +110,11 @@ public final class DesiredObjects {
     return annotated(plain(name));
   }
 
-  /** Returns a Secret that, like the claims, stays for the next RaftCluster of this name. */
-  public Secret retainedSecret(String name) {
+  /** Returns a Secret that stays whenever the claims do, because the data's clients rely on it. */
+  public Secret secretOfData(String name) {
+    if (!cluster.getSpec().retainStorage()) {
+      return secret(name);
+    }
     Secret secret = plain(name);
     secret.getMetadata().setOwnerReferences(List.of());
     annotated(secret).getMetadata().getAnnotations().putAll(ClaimMetadata.NO_PRUNING);
@@ -132,6 +135,7 @@ public final class DesiredObjects {
   private HasMetadata plain(ManagedObject managedObject, int replicas, DisruptionBudget budget) {
     return switch (managedObject) {
       case ADMIN_SECRET -> plain(names.adminSecret());
+      case ROOT_SECRET -> plain(names.rootSecret());
       case PEER_SERVICE -> peerService();
       case CLIENT_SERVICE -> clientService();
       case DISRUPTION_BUDGET -> disruptionBudget(budget);

@@ -2,6 +2,7 @@ package sys.storage.raftcluster.operator.workload;
 
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
+import sys.storage.raftcluster.api.Protection;
 
 /** Builds the names of one cluster's objects, and parses ordinals from pod and claim names. */
 public record Names(String cluster) {
@@ -37,6 +38,11 @@ public record Names(String cluster) {
     return cluster + "-raft-admin";
   }
 
+  /** The Secret with root's login, for a cluster that has no other. */
+  public String rootSecret() {
+    return Protection.rootSecret(cluster);
+  }
+
   /** The Secret that members mount to use TLS. */
   public String tlsSecret() {
     return cluster + "-raft-tls";
@@ -59,6 +65,7 @@ public record Names(String cluster) {
   public String of(ManagedObject managedObject) {
     return switch (managedObject) {
       case ADMIN_SECRET -> adminSecret();
+      case ROOT_SECRET -> rootSecret();
       case PEER_SERVICE -> peerService();
       case CLIENT_SERVICE -> clientService();
       case DISRUPTION_BUDGET, STATEFUL_SET -> cluster;

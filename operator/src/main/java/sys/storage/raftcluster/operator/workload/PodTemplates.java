@@ -21,6 +21,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import sys.storage.raftcluster.api.Protection;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterSpec;
 
@@ -123,7 +125,7 @@ final class PodTemplates {
         .withImagePullPolicy(PullPolicy.of(spec.image()))
         // An earlier release exits on this flag. It would ignore a variable, and serve all clients.
         .withArgs(
-            spec.auth().asked() && !AuthSupport.isLacking(cluster)
+            Protection.of(cluster).auth().asked() && !AuthSupport.isLacking(cluster)
                 ? List.of(REQUIRE_AUTH)
                 : List.of())
         .withPorts(ports(spec))
@@ -214,6 +216,7 @@ final class PodTemplates {
         value("RAFT_ADMIN_SECRETS", ADMIN_DIRECTORY + "/" + AdminSecretContents.ACCEPTED));
     environment.add(value("RAFT_SAFETY_MODE", spec.safetyMode().text()));
     environment.addAll(JvmMemoryBudget.environment(spec.resources(), spec.env()));
+    environment.addAll(ofGeneratedRoot(cluster, names));
     environment.addAll(spec.env());
     // These names are not reserved, because that could make an existing resource invalid.
     for (EnvVar setting : etcdSettings(spec)) {
@@ -222,6 +225,19 @@ final class PodTemplates {
     }
     environment.addAll(JvmMemoryBudget.jvmOptions(environment));
     return environment;
+  }
+
+  /**
+   * Keeps the first steps short where the login is only the default: Kubernetes has already checked
+   * who may forward a port. An owner who has chosen a login gets no such exception.
+   */
+  private static List<EnvVar> ofGeneratedRoot(RaftCluster cluster, Names names) {
+    return Stream.of(
+            value("RAFT_TRUST_LOOPBACK", "true"), value("RAFT_ROOT_SECRET", names.rootSecret()))
+        .filter(_ -> Protection.of(cluster).generatesRoot())
+        .filter(own ->
+            cluster.getSpec().env().stream().noneMatch(it -> it.getName().equals(own.getName())))
+        .toList();
   }
 
   /**

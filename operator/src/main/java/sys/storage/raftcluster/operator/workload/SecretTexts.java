@@ -4,9 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 
-/** Reads and encodes the text values of a Secret. */
+/** Reads, encodes and compares the text values of a Secret. */
 public final class SecretTexts {
 
   private SecretTexts() {}
@@ -31,5 +32,16 @@ public final class SecretTexts {
     return read(secret, key)
         .map(text -> text.replaceFirst("\\r?\\n\\z", ""))
         .filter(text -> !text.isEmpty());
+  }
+
+  /** Describes how two Secrets differ, without revealing a value. */
+  public static Optional<String> difference(Secret wanted, Secret found) {
+    return found.getData().entrySet().containsAll(wanted.getData().entrySet())
+        ? Drift.between(withoutData(wanted), withoutData(found))
+        : Optional.of("its secrets differ from the desired ones");
+  }
+
+  private static Secret withoutData(Secret secret) {
+    return secret.toBuilder().withData(Map.of()).build();
   }
 }

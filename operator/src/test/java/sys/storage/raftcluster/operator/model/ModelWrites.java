@@ -76,7 +76,7 @@ public final class ModelWrites implements KubernetesWrites {
     requireCurrent(read, world.pieces.version(managedObject));
     count++;
     switch (managedObject) {
-      case ADMIN_SECRET, PEER_SERVICE, READ_SERVICE, READ_REPLICAS ->
+      case ADMIN_SECRET, ROOT_SECRET, PEER_SERVICE, READ_SERVICE, READ_REPLICAS ->
           world.pieces.serviceIsWritten(managedObject);
       case CLIENT_SERVICE ->
           world.pieces.clientServiceIsWritten(

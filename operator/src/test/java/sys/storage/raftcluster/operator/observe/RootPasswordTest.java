@@ -16,10 +16,19 @@ import sys.storage.raftcluster.operator.workload.SecretTexts;
 class RootPasswordTest {
   private static final PasswordSecret SOURCE = new PasswordSecret("root", "password");
 
+  private static RaftCluster cluster() {
+    var cluster = new RaftCluster();
+    cluster.getMetadata().setUid("uid");
+    cluster.getMetadata().setName("demo");
+    cluster.setSpec(
+        Specs.edited(Specs.replicas(1), Map.of("auth", Map.of("rootPasswordSecret", SOURCE))));
+    return cluster;
+  }
+
   private static LookupResult<RootPassword> read(String key, String base64, String version) {
     var secret = new SecretBuilder().addToData(key, base64).withNewMetadata();
     return RootPassword.of(
-        SOURCE, Optional.of(secret.withResourceVersion(version).endMetadata().build()));
+        cluster(), Optional.of(secret.withResourceVersion(version).endMetadata().build()));
   }
 
   private static LookupResult<RootPassword> read(String text) {
@@ -36,11 +45,22 @@ class RootPasswordTest {
 
   @Test
   void anUnusableSecretIsExplainedAndNotQuoted() {
-    assertThat(RootPassword.of(SOURCE, Optional.empty())).asString().contains("does not exist");
+    assertThat(RootPassword.of(cluster(), Optional.empty())).asString().contains("does not exist");
     assertThat(read("other", "eA==", "1")).asString().contains("under the key password");
     assertThat(read("\n")).asString().contains("has no password");
     assertThat(read("password", "/w==", "1")).asString().contains("not UTF-8");
     assertThat(read("é".repeat(37))).asString().contains("over 72 bytes").doesNotContain("é");
+  }
+
+  @Test
+  void aStrangersSecretUnderTheGeneratedNameGivesRootNoPassword() {
+    RaftCluster cluster = cluster();
+    cluster.setSpec(Specs.edited(Specs.replicas(1), Map.of("access", "closed")));
+    var foreign = new SecretBuilder().addToData("password", "eA==").withNewMetadata().endMetadata();
+
+    assertThat(RootPassword.of(cluster, Optional.of(foreign.build())))
+        .asString()
+        .contains("demo-raft-root does not belong");
   }
 
   @Test
@@ -52,14 +72,11 @@ class RootPasswordTest {
 
   @Test
   void aCallThatKeepsFailingIsPostponedAndReportedUntilTheSecretChanges() {
-    var cluster = new RaftCluster();
-    cluster.getMetadata().setUid("uid");
-    cluster.setSpec(
-        Specs.edited(Specs.replicas(1), Map.of("auth", Map.of("rootPasswordSecret", SOURCE))));
+    RaftCluster cluster = cluster();
     var tracker = new RootPasswordTracker();
     Instant now = Instant.EPOCH;
     for (int i = 0; i < 3; i++) {
-      tracker.saw("uid", read("x"));
+      tracker.saw("uid", read("x"), Optional.empty());
       assertThat(tracker.last(cluster, List.of(), now).orElseThrow().failure()).isEmpty();
       tracker.failed("uid", "no", now);
     }
@@ -68,7 +85,7 @@ class RootPasswordTest {
     assertThat(later.postponed()).isFalse();
     assertThat(later.failure()).contains("no");
 
-    tracker.saw("uid", read("y"));
+    tracker.saw("uid", read("y"), Optional.empty());
     assertThat(tracker.last(cluster, List.of(), now).orElseThrow().failure()).isEmpty();
   }
 }

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import sys.storage.harness.model.Specs;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterSpec;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
@@ -37,6 +38,7 @@ public final class Pki {
             .unmarshal(
                 "{\"image\":\"x\",\"replicas\":3,\"tls\":%s}".formatted(tls),
                 RaftClusterSpec.class));
+    cluster.setSpec(Specs.edited(cluster.getSpec(), Map.of("access", "open")));
     return cluster;
   }
 

@@ -64,7 +64,7 @@ class AdminSecretContentsTest {
     assertThat(current(at(Duration.ZERO, Optional.empty()))).isNotEqualTo(current(first));
 
     Secret later = at(Duration.ofDays(30), Optional.of(first));
-    assertThat(AdminSecretContents.difference(later, first)).isEmpty();
+    assertThat(SecretTexts.difference(later, first)).isEmpty();
   }
 
   @Test
@@ -75,12 +75,12 @@ class AdminSecretContentsTest {
     Secret rotated = at(hour, Optional.of(first));
     assertThat(accepted(rotated)).containsExactly(current(rotated), current(first));
     assertThat(current(rotated)).isNotEqualTo(current(first));
-    assertThat(AdminSecretContents.difference(rotated, first))
+    assertThat(SecretTexts.difference(rotated, first))
         .hasValueSatisfying(
             text -> assertThat(text).doesNotContain(current(first), current(rotated)));
 
     Secret soon = at(hour.plusMinutes(9), Optional.of(rotated));
-    assertThat(AdminSecretContents.difference(soon, rotated)).isEmpty();
+    assertThat(SecretTexts.difference(soon, rotated)).isEmpty();
     Secret late = at(hour.plusMinutes(11), Optional.of(rotated));
     assertThat(accepted(late)).containsExactly(current(rotated));
 
@@ -93,8 +93,7 @@ class AdminSecretContentsTest {
     order("monday");
     Secret first = at(Duration.ZERO, Optional.empty());
     cluster.getMetadata().setAnnotations(Map.of());
-    assertThat(AdminSecretContents.difference(at(Duration.ofDays(1), Optional.of(first)), first))
-        .isEmpty();
+    assertThat(SecretTexts.difference(at(Duration.ofDays(1), Optional.of(first)), first)).isEmpty();
   }
 
   @Test

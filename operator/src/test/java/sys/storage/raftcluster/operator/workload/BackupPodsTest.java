@@ -208,7 +208,7 @@ class BackupPodsTest {
   @Test
   void turningOnTlsReplacesThePod() {
     assertThat(archive("").isMetBy(archive("").pod())).isTrue();
-    assertThat(archive("tls: {selfSigned: true}").isMetBy(archive("").pod())).isFalse();
+    assertThat(archive("").isMetBy(archive("access: open").pod())).isFalse();
   }
 
   @Test

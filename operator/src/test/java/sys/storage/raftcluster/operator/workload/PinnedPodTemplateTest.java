@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import sys.storage.harness.model.Specs;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterSpec;
+import sys.storage.raftcluster.api.RaftClusterStatus;
 
 /** A new operator restarts no member by itself: its own changes wait for the user's next roll. */
 class PinnedPodTemplateTest {
@@ -152,6 +153,8 @@ class PinnedPodTemplateTest {
             .withGeneration(generation)
             .build());
     cluster.setSpec(yaml.unmarshal("{\"image\":\"%s\"}".formatted(image), RaftClusterSpec.class));
+    // The status of a cluster that an operator without spec.access has created.
+    cluster.setStatus(yaml.unmarshal("{\"clusterId\":\"a\"}", RaftClusterStatus.class));
     return cluster;
   }
 }

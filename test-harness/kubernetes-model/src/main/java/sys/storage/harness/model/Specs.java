@@ -94,7 +94,8 @@ public final class Specs {
         spec.replaceVolumes(),
         spec.maxTxnOps(),
         spec.watchProgressNotifyInterval(),
-        spec.metricsPort());
+        spec.metricsPort(),
+        spec.access());
   }
 
   /** In safe mode, without limits on the pace. */

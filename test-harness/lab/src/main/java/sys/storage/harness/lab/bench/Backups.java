@@ -62,7 +62,7 @@ final class Backups {
     Snapshots.fill(members, terminal, options.states().getLast());
     kubernetes.resource(CLAIM).inNamespace(Bench.NAMESPACE).create();
     var summary = new LinkedHashMap<String, Spread>();
-    try (var client = new KvClient(KvClientOptions.of(members.apiAddresses()), members.tls())) {
+    try (var client = members.access().client(KvClientOptions.of(members.apiAddresses()))) {
       terminal.progress("  warming up …");
       PacedLoad.run(client, BUSY, Duration.ZERO, WARM_UP);
       for (Demand demand : List.of(BUSY, BUSY.due(100))) {

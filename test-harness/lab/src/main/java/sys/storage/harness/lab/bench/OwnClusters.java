@@ -13,6 +13,7 @@ import sys.storage.harness.lab.cluster.Cluster;
 import sys.storage.harness.lab.cluster.NodeReach;
 import sys.storage.harness.lab.cluster.VerifiedReach;
 import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.raftcluster.api.Protection;
 
 /** The RaftClusters that a benchmark creates for itself. Thread-safe. */
 final class OwnClusters {
@@ -39,7 +40,11 @@ final class OwnClusters {
             .valueToTree(
                 new KubernetesSerialization()
                     .unmarshal(laboratory.text(resource), GenericKubernetesResource.class));
-    edit.accept(manifest.withObjectProperty("spec").put("retainStorage", false));
+    ObjectNode spec = manifest.withObjectProperty("spec").put("retainStorage", false);
+    // The published figures are those of plain text without logins, unless a manifest asks for
+    // more.
+    spec.putIfAbsent("access", spec.textNode(Protection.OPEN));
+    edit.accept(spec);
     var cluster = new Cluster(laboratory.kubernetes(), Bench.NAMESPACE, name);
     cluster.create(manifest.toString());
     // If the name was taken, the call above has failed, and that cluster is never deleted.

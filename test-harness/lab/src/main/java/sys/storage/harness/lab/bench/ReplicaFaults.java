@@ -86,9 +86,9 @@ final class ReplicaFaults {
   private Map<String, Long> record(Path file) throws IOException {
     List<Pod> replicas = site.awaitReplicas(Replicas.COUNT, _ -> true);
     try (var history = new HistoryRecorder(file);
-        Load load = Load.start(LOAD, history, members.tls(), members.apiAddresses());
+        Load load = Load.start(LOAD, history, members.access(), members.apiAddresses());
         var readers =
-            new ReplicaReaders(LOAD, history, members.tls(), site.apiAddresses(replicas))) {
+            new ReplicaReaders(LOAD, history, members.access(), site.apiAddresses(replicas))) {
       Await.pause(CALM_MILLIS);
       inject(history, "the leader is killed", () -> killLeader(load));
       inject(history, "a replica is cut off", () -> cutOff(replicas.getFirst()));

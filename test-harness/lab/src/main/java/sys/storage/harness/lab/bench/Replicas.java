@@ -113,7 +113,7 @@ final class Replicas {
     List<String> keys = IntStream.range(0, MODERATE.keyCount()).mapToObj(PacedLoad::key).toList();
     terminal.progress("  opening %,d watches …".formatted(keys.size()));
     try (var watches =
-        new CountingWatches(site.apiAddresses(site.replicas()), site.members().tls(), keys)) {
+        new CountingWatches(site.apiAddresses(site.replicas()), site.members().access(), keys)) {
       Await.until(
           "all watches open",
           WATCHES_WITHIN,

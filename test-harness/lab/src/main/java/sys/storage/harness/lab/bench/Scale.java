@@ -14,7 +14,6 @@ import sys.storage.harness.lab.picture.Bars;
 import sys.storage.harness.lab.terminal.Terminal;
 import sys.storage.raft.client.kv.BatchOperation;
 import sys.storage.raft.client.kv.Condition;
-import sys.storage.raft.client.kv.KvClient;
 import sys.storage.raft.client.kv.KvClientOptions;
 
 /** Measures how speed and memory depend on value size, connection count and member count. */
@@ -76,7 +75,7 @@ final class Scale {
 
   private void measure(String name, Demand demand) throws IOException, InterruptedException {
     terminal.progress("  %s …".formatted(name));
-    try (var client = new KvClient(KvClientOptions.of(members.apiAddresses()), members.tls())) {
+    try (var client = members.access().client(KvClientOptions.of(members.apiAddresses()))) {
       add(name, PacedLoad.run(client, demand, length, length));
       for (int from = 0; from < demand.keyCount(); from += KEYS_AT_ONCE) {
         List<BatchOperation> deletions =

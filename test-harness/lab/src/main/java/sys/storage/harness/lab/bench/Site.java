@@ -52,7 +52,7 @@ record Site(Cluster cluster, Members members, NodeReach reach) implements AutoCl
 
   /** Returns a new client for the voters. The caller closes it. */
   KvClient client() {
-    return new KvClient(KvClientOptions.of(members.apiAddresses()), members.tls());
+    return members.access().client(KvClientOptions.of(members.apiAddresses()));
   }
 
   /**

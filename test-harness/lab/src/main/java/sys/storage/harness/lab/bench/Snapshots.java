@@ -22,7 +22,6 @@ import sys.storage.raft.client.admin.AdminResult;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.kv.BatchOperation;
 import sys.storage.raft.client.kv.Condition;
-import sys.storage.raft.client.kv.KvClient;
 import sys.storage.raft.client.kv.KvClientOptions;
 
 /**
@@ -81,7 +80,7 @@ final class Snapshots {
   static void fill(Members members, Terminal terminal, BenchOptions.State state) {
     byte[] value = new byte[state.valueBytes()];
     int batch = Math.clamp(BATCH_BYTES / state.valueBytes(), 1, BATCH_KEYS);
-    try (var client = new KvClient(KvClientOptions.of(members.apiAddresses()), members.tls())) {
+    try (var client = members.access().client(KvClientOptions.of(members.apiAddresses()))) {
       for (int from = 0; from < state.keys(); from += batch) {
         terminal.progress("  %s: %,d written so far …".formatted(state.text(), from));
         List<BatchOperation> puts =

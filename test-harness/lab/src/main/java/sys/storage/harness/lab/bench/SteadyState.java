@@ -55,7 +55,7 @@ final class SteadyState {
   }
 
   void run() throws IOException, InterruptedException {
-    try (var client = new KvClient(KvClientOptions.of(members.apiAddresses()), members.tls())) {
+    try (var client = members.access().client(KvClientOptions.of(members.apiAddresses()))) {
       terminal.progress("  warming up …");
       PacedLoad.run(
           client,

@@ -39,7 +39,7 @@ record UnderLoad(
       Window before;
       Window meanwhile;
       try (Load _ =
-          Load.start(LoadOptions.STEADY, history, members.tls(), members.apiAddresses())) {
+          Load.start(LoadOptions.STEADY, history, members.access(), members.apiAddresses())) {
         Await.pause(BEFORE_MILLIS / 3); // Let all clients connect.
         long from = history.nowNanos();
         Await.pause(BEFORE_MILLIS);

@@ -19,9 +19,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import sys.storage.raft.client.Login;
 import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.tls.TlsFiles;
+import sys.storage.raftcluster.api.AuthSpec;
 import sys.storage.raftcluster.api.Phase;
+import sys.storage.raftcluster.api.Protection;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.operator.tls.MemberHostNames;
@@ -78,6 +81,19 @@ public final class Cluster {
                 .get())
         .map(AdminSecretContents::secrets)
         .orElse(AdminSecrets.NONE);
+  }
+
+  /** Returns the login in root's Secret, if the cluster has one. */
+  public Optional<Login> rootLogin() {
+    return resource()
+        .map(it -> Protection.of(it).auth())
+        .filter(AuthSpec::asked)
+        .map(AuthSpec::rootPasswordSecret)
+        .flatMap(source ->
+            Optional.ofNullable(
+                    kubernetes.secrets().inNamespace(namespace).withName(source.name()).get())
+                .flatMap(secret -> SecretTexts.line(secret, source.key())))
+        .map(password -> new Login("root", password));
   }
 
   /** Returns the CA certificates that the members' certificates chain to, if there are any yet. */

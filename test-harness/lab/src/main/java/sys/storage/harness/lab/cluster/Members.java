@@ -136,6 +136,11 @@ public final class Members implements AutoCloseable {
     return tls;
   }
 
+  /** Returns root's way in, as it is now. */
+  public ClientAccess access() {
+    return new ClientAccess(tls, cluster.rootLogin());
+  }
+
   @Override
   public void close() {
     calls.shutdownNow();

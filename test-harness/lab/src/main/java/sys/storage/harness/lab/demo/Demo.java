@@ -155,7 +155,7 @@ public final class Demo {
           () -> {
             try (Watch _ = cluster.watch(status -> note(stages, status), () -> {});
                 Load load =
-                    Load.start(options.load(), history, members.tls(), members.apiAddresses())) {
+                    Load.start(options.load(), history, members.access(), members.apiAddresses())) {
               script.underLoad(load);
             }
           });

@@ -187,8 +187,10 @@ final class ButtonActions implements AutoCloseable {
         : "%s could not read k: %s".formatted(name, answer.body());
   }
 
-  private static HttpRequest.Builder request(URI member) {
-    return HttpRequest.newBuilder(member.resolve("/kv/k"))
+  private HttpRequest.Builder request(URI member) {
+    return members
+        .access()
+        .request(member.resolve("/kv/k"))
         .timeout(WRITE_LIMIT)
         .header("X-Raft-No-Forward", "true");
   }

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
@@ -110,7 +109,7 @@ public final class RealShow implements Show {
     try {
       HttpResponse<InputStream> answer =
           http.send(
-              HttpRequest.newBuilder(member.resolve("/events")).timeout(HEAD_LIMIT).build(),
+              members.access().request(member.resolve("/events")).timeout(HEAD_LIMIT).build(),
               BodyHandlers.ofInputStream());
       if (answer.statusCode() == Answer.OK) {
         return Optional.of(answer.body());

@@ -6,7 +6,7 @@ import io.grpc.stub.StreamObserver;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import javax.net.ssl.SSLContext;
+import sys.storage.harness.lab.cluster.ClientAccess;
 import sys.storage.raft.etcd.api.WatchCreateRequest;
 import sys.storage.raft.etcd.api.WatchGrpc;
 import sys.storage.raft.etcd.api.WatchRequest;
@@ -25,9 +25,9 @@ public final class CountingWatches implements AutoCloseable {
    *
    * @param members {@code http://host:8080} of each member
    */
-  public CountingWatches(List<URI> members, SSLContext tls, List<String> keys) {
+  public CountingWatches(List<URI> members, ClientAccess entry, List<String> keys) {
     this.channels =
-        members.stream().map(member -> EtcdAccess.channel(member, tls, EtcdAccess.PORT)).toList();
+        members.stream().map(member -> EtcdAccess.channel(member, entry, EtcdAccess.PORT)).toList();
     List<StreamObserver<WatchRequest>> streams =
         channels.stream().map(channel -> WatchGrpc.newStub(channel).watch(new Counter())).toList();
     for (int i = 0; i < keys.size(); i++) {

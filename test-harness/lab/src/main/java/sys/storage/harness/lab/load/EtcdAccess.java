@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import javax.net.ssl.SSLContext;
+import sys.storage.harness.lab.cluster.ClientAccess;
 import sys.storage.harness.lab.cluster.NodeReach;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.kv.Condition;
@@ -55,19 +55,20 @@ final class EtcdAccess implements KvAccess {
    * Creates a channel for each endpoint.
    *
    * @param options the same options as for the project's own client
-   * @param tls used for endpoints that begin with {@code https}
+   * @param entry what the members ask of a client
    * @param port replaces the port of the endpoints
    */
-  EtcdAccess(KvClientOptions options, SSLContext tls, int port) {
+  EtcdAccess(KvClientOptions options, ClientAccess entry, int port) {
     this.options = options;
     this.channels =
-        options.endpoints().stream().map(endpoint -> channel(endpoint, tls, port)).toList();
+        options.endpoints().stream().map(endpoint -> channel(endpoint, entry, port)).toList();
   }
 
-  static ManagedChannel channel(URI endpoint, SSLContext tls, int port) {
+  static ManagedChannel channel(URI endpoint, ClientAccess entry, int port) {
     var channel = NettyChannelBuilder.forAddress(endpoint.getHost(), port);
+    entry.login().ifPresent(login -> channel.intercept(new TokenLogin(login)));
     return endpoint.getScheme().equals("https")
-        ? channel.sslContext(GrpcTls.of(tls)).build()
+        ? channel.sslContext(GrpcTls.of(entry.tls())).build()
         : channel.usePlaintext().build();
   }
 

@@ -30,7 +30,7 @@ public record FinalStates(FinalState reference, SortedMap<String, FinalState> me
    * @throws UnreadableStateException if a read fails
    */
   public static FinalStates read(Cluster cluster, Members members, int keys) {
-    FinalState reference = StateReader.ofCluster(members.tls(), members.apiAddresses());
+    FinalState reference = StateReader.ofCluster(members.access(), members.apiAddresses());
     var states = new TreeMap<String, FinalState>();
     for (MemberView member : converged(cluster, members, reference.revision())) {
       members
@@ -38,7 +38,7 @@ public record FinalStates(FinalState reference, SortedMap<String, FinalState> me
           .ifPresent(address ->
               states.put(
                   member.name(),
-                  StateReader.ofMember(members.tls(), address, keys, reference.revision())));
+                  StateReader.ofMember(members.access(), address, keys, reference.revision())));
     }
     return new FinalStates(reference, states);
   }

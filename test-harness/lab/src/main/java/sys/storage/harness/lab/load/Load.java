@@ -5,10 +5,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
+import sys.storage.harness.lab.cluster.ClientAccess;
 import sys.storage.harness.lab.history.HistoryRecorder;
 import sys.storage.harness.patience.Patience;
-import sys.storage.raft.client.kv.KvClient;
 import sys.storage.raft.client.kv.KvClientOptions;
 
 /** A running load. The clients start when the load is created, and stop on {@link #close}. */
@@ -18,7 +17,7 @@ public final class Load implements AutoCloseable {
   private static final Duration JOIN_AGAIN = Duration.ofSeconds(1);
 
   private final LoadOptions options;
-  private final SSLContext tls;
+  private final ClientAccess entry;
   private final HistoryRecorder history;
   private final Keys keys;
   private volatile Accesses accesses;
@@ -32,15 +31,15 @@ public final class Load implements AutoCloseable {
   /** The access for each protocol, for one set of member addresses. */
   private record Accesses(KvAccess http, Optional<KvAccess> etcd) {
 
-    Accesses(LoadOptions options, SSLContext tls, List<URI> endpoints) {
-      this(options, tls, new KvClientOptions(endpoints, options.deadline(), ATTEMPT_TIMEOUT));
+    Accesses(LoadOptions options, ClientAccess entry, List<URI> endpoints) {
+      this(options, entry, new KvClientOptions(endpoints, options.deadline(), ATTEMPT_TIMEOUT));
     }
 
-    private Accesses(LoadOptions options, SSLContext tls, KvClientOptions client) {
+    private Accesses(LoadOptions options, ClientAccess entry, KvClientOptions client) {
       this(
-          new HttpAccess(new KvClient(client, tls)),
+          new HttpAccess(entry.client(client)),
           options.speaksEtcd()
-              ? Optional.of(new EtcdAccess(client, tls, EtcdAccess.PORT))
+              ? Optional.of(new EtcdAccess(client, entry, EtcdAccess.PORT))
               : Optional.empty());
     }
 
@@ -54,12 +53,13 @@ public final class Load implements AutoCloseable {
     }
   }
 
-  private Load(LoadOptions options, HistoryRecorder history, SSLContext tls, List<URI> endpoints) {
+  private Load(
+      LoadOptions options, HistoryRecorder history, ClientAccess entry, List<URI> endpoints) {
     this.options = options;
-    this.tls = tls;
+    this.entry = entry;
     this.history = history;
     this.keys = new Keys(options.keys(), options.operationsPerKey());
-    this.accesses = new Accesses(options, tls, endpoints);
+    this.accesses = new Accesses(options, entry, endpoints);
     for (int number = 1; number <= options.clients(); number++) {
       int client = number;
       var loadClient = new LoadClient(number, options, keys, history, () -> accesses.of(client));
@@ -71,12 +71,12 @@ public final class Load implements AutoCloseable {
   /**
    * Starts the clients.
    *
-   * @param tls used for members that have TLS
+   * @param entry what the members ask of a client
    * @param endpoints {@code http://host:8080} or {@code https://host:8080} of at least one member
    */
   public static Load start(
-      LoadOptions options, HistoryRecorder history, SSLContext tls, List<URI> endpoints) {
-    var load = new Load(options, history, tls, endpoints);
+      LoadOptions options, HistoryRecorder history, ClientAccess entry, List<URI> endpoints) {
+    var load = new Load(options, history, entry, endpoints);
     load.threads.forEach(Thread::start);
     return load;
   }
@@ -84,7 +84,7 @@ public final class Load implements AutoCloseable {
   /** Gives the clients the members' new addresses. Only one thread may call at a time. */
   public void endpoints(List<URI> now) {
     former.add(accesses);
-    accesses = new Accesses(options, tls, now);
+    accesses = new Accesses(options, entry, now);
   }
 
   public int clients() {

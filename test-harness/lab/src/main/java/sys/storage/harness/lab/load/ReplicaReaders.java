@@ -7,7 +7,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
-import javax.net.ssl.SSLContext;
+import sys.storage.harness.lab.cluster.ClientAccess;
 import sys.storage.harness.lab.history.HistoryRecorder;
 import sys.storage.raft.client.kv.KvClientOptions;
 
@@ -25,7 +25,7 @@ public final class ReplicaReaders implements AutoCloseable {
 
   private final LoadOptions load;
   private final HistoryRecorder history;
-  private final SSLContext tls;
+  private final ClientAccess entry;
   private final AtomicLongArray answered;
   private final List<Thread> threads;
   private volatile List<URI> replicas;
@@ -38,10 +38,10 @@ public final class ReplicaReaders implements AutoCloseable {
    * @param replicas {@code http://host:8080} of each replica
    */
   public ReplicaReaders(
-      LoadOptions load, HistoryRecorder history, SSLContext tls, List<URI> replicas) {
+      LoadOptions load, HistoryRecorder history, ClientAccess entry, List<URI> replicas) {
     this.load = load;
     this.history = history;
-    this.tls = tls;
+    this.entry = entry;
     this.replicas = List.copyOf(replicas);
     this.answered = new AtomicLongArray(replicas.size());
     this.threads =
@@ -65,7 +65,7 @@ public final class ReplicaReaders implements AutoCloseable {
     while (!stopped) {
       URI address = replicas.get(replica);
       var options = new KvClientOptions(List.of(address), DEADLINE, DEADLINE);
-      try (var access = new EtcdAccess(options, tls, EtcdAccess.PORT)) {
+      try (var access = new EtcdAccess(options, entry, EtcdAccess.PORT)) {
         var client = new RecordedClient(FIRST_CLIENT + replica, history, () -> access);
         while (!stopped && replicas.get(replica).equals(address)) {
           if (client.get(Load.key(random.nextInt(load.keys()))).seen().isPresent()) {

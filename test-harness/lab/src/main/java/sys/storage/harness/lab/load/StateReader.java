@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
 import sys.storage.harness.lab.check.FinalState;
+import sys.storage.harness.lab.cluster.ClientAccess;
 import sys.storage.raft.client.Consistency;
 import sys.storage.raft.client.kv.KvClient;
 import sys.storage.raft.client.kv.KvClientOptions;
@@ -28,9 +28,9 @@ public final class StateReader {
   private StateReader() {}
 
   /** Reads the state linearizably, with every page at the revision of the first page. */
-  public static FinalState ofCluster(SSLContext tls, List<URI> endpoints) {
+  public static FinalState ofCluster(ClientAccess entry, List<URI> endpoints) {
     try (KvClient client =
-        new KvClient(new KvClientOptions(endpoints, DEADLINE, ATTEMPT_TIMEOUT), tls)) {
+        entry.client(new KvClientOptions(endpoints, DEADLINE, ATTEMPT_TIMEOUT))) {
       Map<String, FinalState.Versioned> entries = new HashMap<>();
       Optional<String> after = Optional.empty();
       Optional<Long> revision = Optional.empty();
@@ -52,9 +52,9 @@ public final class StateReader {
    *
    * @param revision the revision that the member reports
    */
-  public static FinalState ofMember(SSLContext tls, URI endpoint, int keys, long revision) {
+  public static FinalState ofMember(ClientAccess entry, URI endpoint, int keys, long revision) {
     try (KvClient client =
-        new KvClient(new KvClientOptions(List.of(endpoint), DEADLINE, ATTEMPT_TIMEOUT), tls)) {
+        entry.client(new KvClientOptions(List.of(endpoint), DEADLINE, ATTEMPT_TIMEOUT))) {
       Map<String, FinalState.Versioned> entries = new HashMap<>();
       for (int number = 0; number < keys; number++) {
         String key = Load.key(number);

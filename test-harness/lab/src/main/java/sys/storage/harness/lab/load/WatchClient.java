@@ -14,7 +14,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLContext;
+import sys.storage.harness.lab.cluster.ClientAccess;
 import sys.storage.harness.simulation.watch.ResumingWatch;
 import sys.storage.harness.simulation.watch.Watched;
 import sys.storage.harness.simulation.watch.WatchedKeys;
@@ -42,7 +42,7 @@ final class WatchClient implements Runnable {
           .setProgressRequest(WatchProgressRequest.getDefaultInstance())
           .build();
 
-  private final SSLContext tls;
+  private final ClientAccess entry;
   private final Supplier<List<URI>> endpoints;
   private final ResumingWatch following;
   private final Random random;
@@ -52,8 +52,8 @@ final class WatchClient implements Runnable {
 
   private volatile boolean stopped;
 
-  WatchClient(int number, WatchedKeys keys, SSLContext tls, Supplier<List<URI>> endpoints) {
-    this.tls = tls;
+  WatchClient(int number, WatchedKeys keys, ClientAccess entry, Supplier<List<URI>> endpoints) {
+    this.entry = entry;
     this.endpoints = endpoints;
     this.following = new ResumingWatch("watcher " + number, keys, number % 2 == 0, 1);
     this.random = new Random(number);
@@ -103,7 +103,7 @@ final class WatchClient implements Runnable {
       while (!isDone()) {
         List<URI> members = endpoints.get();
         URI member = members.get(random.nextInt(members.size()));
-        ManagedChannel channel = EtcdAccess.channel(member, tls, EtcdAccess.PORT);
+        ManagedChannel channel = EtcdAccess.channel(member, entry, EtcdAccess.PORT);
         try {
           watch(channel, member.getHost());
         } finally {

@@ -4,7 +4,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import javax.net.ssl.SSLContext;
+import sys.storage.harness.lab.cluster.ClientAccess;
 import sys.storage.harness.lab.cluster.StepFailed;
 import sys.storage.harness.patience.Patience;
 import sys.storage.harness.simulation.watch.Watched;
@@ -20,12 +20,12 @@ public final class WatchClients implements AutoCloseable {
   private final List<Thread> threads = new ArrayList<>();
   private volatile List<URI> endpoints;
 
-  private WatchClients(int count, SSLContext tls, List<URI> endpoints) {
+  private WatchClients(int count, ClientAccess entry, List<URI> endpoints) {
     this.endpoints = endpoints;
     for (int number = 1; number <= count; number++) {
       // Half of the clients watch only the first hundred keys, which stop changing after a while.
       WatchedKeys keys = WatchedKeys.withPrefix(number % 4 < 2 ? Load.PREFIX : Load.PREFIX + "00");
-      var client = new WatchClient(number, keys, tls, () -> this.endpoints);
+      var client = new WatchClient(number, keys, entry, () -> this.endpoints);
       clients.add(client);
       threads.add(Thread.ofPlatform().daemon().name("watcher-" + number).unstarted(client));
     }
@@ -36,8 +36,8 @@ public final class WatchClients implements AutoCloseable {
    *
    * @param endpoints {@code http://host:8080} or {@code https://host:8080} of at least one member
    */
-  public static WatchClients start(int count, SSLContext tls, List<URI> endpoints) {
-    var clients = new WatchClients(count, tls, endpoints);
+  public static WatchClients start(int count, ClientAccess entry, List<URI> endpoints) {
+    var clients = new WatchClients(count, entry, endpoints);
     clients.threads.forEach(Thread::start);
     return clients;
   }

@@ -89,8 +89,9 @@ public final class Soak {
       cluster.create(laboratory.parse(Laboratory.definitionBeside(Soak.class)));
       cluster.awaitReady(Scaling.FEW, READY_LIMIT);
       try (var members = new Members(cluster, laboratory.reach(), laboratory.processes());
-          Load load = Load.start(options.load(), history, members.tls(), members.apiAddresses());
-          var watchers = WatchClients.start(WATCHERS, members.tls(), members.apiAddresses())) {
+          Load load =
+              Load.start(options.load(), history, members.access(), members.apiAddresses());
+          var watchers = WatchClients.start(WATCHERS, members.access(), members.apiAddresses())) {
         events.say("three members are ready; the load begins");
         long startNanos = history.nowNanos();
         var watch =

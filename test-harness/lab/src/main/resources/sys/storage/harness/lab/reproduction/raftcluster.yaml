@@ -4,6 +4,7 @@ metadata:
   name: "@NAME@"
 spec:
   replicas: 3
+  access: open
   image: local/raft-node:latest
   storageSize: 1Gi
   snapshotInterval: 1h

@@ -5,6 +5,7 @@ metadata:
   name: "@NAME@"
 spec:
   replicas: 3
+  access: open
   image: "@IMAGE@"
   storageSize: 1Gi
   snapshotInterval: "@SNAPSHOTS@"

@@ -5,6 +5,7 @@ metadata:
   name: soak
 spec:
   replicas: 3
+  access: open
   image: local/raft-node:latest
   storageSize: 1Gi
   snapshotInterval: 5s

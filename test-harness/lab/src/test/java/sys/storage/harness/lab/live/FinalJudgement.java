@@ -30,7 +30,10 @@ record FinalJudgement(List<Verdict> verdicts) {
       states.put(
           member.name(),
           StateReader.ofMember(
-              members.tls(), members.apiAddress(member).orElseThrow(), keys, reference.revision()));
+              members.access(),
+              members.apiAddress(member).orElseThrow(),
+              keys,
+              reference.revision()));
     }
     return new FinalJudgement(
         List.of(

@@ -23,7 +23,7 @@ final class FollowingLoad implements AutoCloseable {
   FollowingLoad(LoadOptions options, HistoryRecorder history, Members members) {
     this.members = members;
     List<URI> first = members.apiAddresses();
-    this.load = Load.start(options, history, members.tls(), first);
+    this.load = Load.start(options, history, members.access(), first);
     this.thread = Thread.ofPlatform().daemon().name("addresses").start(() -> follow(first));
   }
 

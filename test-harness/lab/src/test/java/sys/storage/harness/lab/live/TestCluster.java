@@ -23,6 +23,7 @@ import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
 import sys.storage.harness.lab.check.FinalState;
 import sys.storage.harness.lab.check.Judgement;
+import sys.storage.harness.lab.cluster.ClientAccess;
 import sys.storage.harness.lab.cluster.Cluster;
 import sys.storage.harness.lab.cluster.MemberView;
 import sys.storage.harness.lab.cluster.Members;
@@ -154,6 +155,10 @@ final class TestCluster implements AutoCloseable {
   /** For clients of the members, whatever these speak. */
   SSLContext tls() {
     return members.tls();
+  }
+
+  ClientAccess access() {
+    return members.access();
   }
 
   AdminApi admin(MemberView member, AdminSecrets secrets) {
@@ -376,7 +381,7 @@ final class TestCluster implements AutoCloseable {
    */
   void assertNothingLost(boolean othersWrote) {
     assertThat(history.acknowledgedPuts()).as("writes acknowledged in this test").isPositive();
-    FinalState reference = StateReader.ofCluster(members.tls(), members.apiAddresses());
+    FinalState reference = StateReader.ofCluster(members.access(), members.apiAddresses());
     awaitThat(
         "all members at revision " + reference.revision(),
         () -> members().stream().allMatch(member -> member.revision() == reference.revision()));

@@ -299,7 +299,7 @@ class UpgradeTest {
   }
 
   private static Object keys(TestCluster test) {
-    return StateReader.ofCluster(test.tls(), test.apiAddresses()).entries();
+    return StateReader.ofCluster(test.access(), test.apiAddresses()).entries();
   }
 
   private static void upgrade(TestCluster test, int replicas) {

@@ -17,12 +17,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.lab.authority.UserAuthority;
+import sys.storage.harness.lab.cluster.ClientAccess;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.kv.Condition;
 import sys.storage.raft.client.kv.KvClientOptions;
@@ -77,7 +79,7 @@ class EtcdAccessTest {
             List.of(URI.create(scheme + "://localhost:1")),
             Duration.ofSeconds(1),
             Duration.ofSeconds(5)),
-        tls,
+        new ClientAccess(tls, Optional.empty()),
         server.getPort());
   }
 

@@ -79,11 +79,11 @@ class ClusterChartTest {
           spec: {restoreFrom: {revision: 123456789}} | /spec/restoreFrom/revision      | 123456789
           spec: {clientService: {type: NodePort}}    | /spec/clientService/type        | "NodePort"
           spec: {tls: {secretName: own}}             | /spec/tls | {"secretName":"own"}
-          spec: {tls: null}                          | /spec/tls                       | ''
-          spec: {tls: null}      | /spec/podAnnotations/prometheus.io~1scheme          | "http"
+          spec: {tls: null, access: open}                          | /spec/tls                       | ''
+          spec: {tls: null, access: open}      | /spec/podAnnotations/prometheus.io~1scheme          | "http"
           spec: {metricsPort: 2381} | /spec/podAnnotations/prometheus.io~1scheme       | "https"
           spec: {metricsPort: 2381, podAnnotations: {prometheus.io/port: "2381"}} | /spec/podAnnotations/prometheus.io~1scheme | "http"
-          spec: {tls: false} | /spec/tls | ''
+          spec: {tls: false, access: open} | /spec/tls | ''
           spec: {healing: false} | /spec/healing | ''
           spec: {resources: false} | /spec/resources | ''
           spec: {env: false} | /spec/env | ''
@@ -106,6 +106,11 @@ class ClusterChartTest {
           """)
   void aValueReachesTheResource(String values, String pointer, String json) throws IOException {
     assertThat(only(CLUSTER, render(values)).at(pointer).toString()).isEqualTo(json);
+  }
+
+  @Test
+  void turningTlsOffNeedsOpenAccess() {
+    assertThatThrownBy(() -> render("spec: {tls: false}")).hasMessageContaining("spec.access=open");
   }
 
   @Test
@@ -173,8 +178,11 @@ class ClusterChartTest {
             "https://production-client.shop.svc:2379",
             "get configmap production-raft-ca",
             "get secret login -o jsonpath='{.data.root\\.txt}'");
-    assertThat(notes("spec: {tls: null}"))
-        .contains("http://production-client.shop.svc:2379", "requires no password")
+    assertThat(notes("{}"))
+        .contains("production-raft-root", "port-forward")
+        .doesNotContain("ca.crt");
+    assertThat(notes("spec: {tls: null, access: open}"))
+        .contains("http://production-client.shop.svc:2379", "This release is open")
         .doesNotContain("ca.crt");
   }
 

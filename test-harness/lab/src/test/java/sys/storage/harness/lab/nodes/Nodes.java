@@ -19,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
+import sys.storage.harness.lab.cluster.ClientAccess;
 import sys.storage.harness.lab.laboratory.ClusterFormation;
 import sys.storage.harness.lab.laboratory.LabHome;
 import sys.storage.harness.lab.laboratory.LocalMembers;
@@ -108,6 +109,10 @@ public final class Nodes implements AutoCloseable {
   }
 
   /** Trusts the nodes, if they use TLS. */
+  public ClientAccess access() {
+    return new ClientAccess(tls, Optional.empty());
+  }
+
   public SSLContext tls() {
     return tls;
   }

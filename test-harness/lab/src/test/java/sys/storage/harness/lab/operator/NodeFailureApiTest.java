@@ -29,7 +29,7 @@ final class NodeFailureApiTest {
     Assumptions.assumeTrue(
         server.hasImage(ApiServer.SHELL_IMAGE), server + " has no image " + ApiServer.SHELL_IMAGE);
     try (var cluster = OperatedCluster.on(server)) {
-      cluster.create("{image: '%s'}".formatted(ApiServer.SHELL_IMAGE));
+      cluster.create("{image: '%s', access: open}".formatted(ApiServer.SHELL_IMAGE));
       awaitTold(cluster, "exited with code 0");
     }
   }

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Writes a request for the JSON gateway, without the member's own code for that. */
-final class GatewayJson {
+public final class GatewayJson {
 
   private GatewayJson() {}
 
-  static String of(Message message) {
+  public static String of(Message message) {
     return message.getAllFields().entrySet().stream()
         .map(field -> "\"" + field.getKey().getName() + "\":" + value(field.getValue()))
         .collect(Collectors.joining(",", "{", "}"));

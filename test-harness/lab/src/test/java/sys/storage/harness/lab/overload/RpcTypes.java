@@ -24,19 +24,23 @@ import java.util.stream.Stream;
 import sys.storage.raft.etcd.api.KVGrpc;
 
 /** Makes request types of the service descriptors, so that a new RPC or service is tested too. */
-final class RpcTypes {
+public final class RpcTypes {
 
   private RpcTypes() {}
 
   static Stream<RequestType> all() {
+    return methods().flatMap(RpcTypes::of);
+  }
+
+  /** Returns every RPC of the etcd port. */
+  public static Stream<MethodDescriptor> methods() {
     Stream<ServiceDescriptor> standard =
         Stream.of(HealthGrpc.getServiceDescriptor(), ServerReflectionGrpc.getServiceDescriptor());
     return Stream.concat(etcdServices(), standard)
         .map(service ->
             (ProtoServiceDescriptorSupplier) Objects.requireNonNull(service.getSchemaDescriptor()))
         .flatMap(schema -> schema.getServiceDescriptor().getMethods().stream())
-        .sorted(Comparator.comparing(MethodDescriptor::getFullName))
-        .flatMap(RpcTypes::of);
+        .sorted(Comparator.comparing(MethodDescriptor::getFullName));
   }
 
   /** protoc makes a class named {@code …Grpc} of each service. */

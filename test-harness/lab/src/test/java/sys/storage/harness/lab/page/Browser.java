@@ -51,7 +51,8 @@ public final class Browser implements AutoCloseable {
     options.setBinary(browser.orElseThrow());
     // Its sandbox needs a user who is not root, and /dev/shm is small in a container.
     options.addArguments("--headless=new", "--no-sandbox", "--disable-dev-shm-usage");
-    options.addArguments("--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
+    options.addArguments(
+        "--host-resolver-rules=MAP *.example 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
     options.setCapability("goog:loggingPrefs", log);
     var service =
         new ChromeDriverService.Builder().usingDriverExecutable(control.orElseThrow()).build();
@@ -73,7 +74,9 @@ public final class Browser implements AutoCloseable {
     open(page.toUri());
   }
 
-  /** Opens a page; of servers, those on 127.0.0.1 are within reach. */
+  /**
+   * Opens a page; of servers, those on 127.0.0.1 are within reach, also as {@code NAME.example}.
+   */
   public void open(URI page) {
     driver.get(page.toString());
   }

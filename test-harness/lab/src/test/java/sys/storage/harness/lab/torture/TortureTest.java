@@ -70,7 +70,7 @@ final class TortureTest {
     try (var history = new HistoryRecorder(root.resolve("history.jsonl"));
         Nodes three = Nodes.start(root, SETUP)) {
       long begun = System.nanoTime();
-      try (Load _ = Load.start(LOAD, history, three.tls(), three.apiAddresses())) {
+      try (Load _ = Load.start(LOAD, history, three.access(), three.apiAddresses())) {
         for (int round = 1; round <= ROUNDS; round++) {
           oneRound(three, history, round);
         }
@@ -117,7 +117,7 @@ final class TortureTest {
         await("a final state")
             .atMost(Nodes.LIMIT)
             .ignoreExceptions()
-            .until(() -> StateReader.ofCluster(three.tls(), three.apiAddresses()), _ -> true);
+            .until(() -> StateReader.ofCluster(three.access(), three.apiAddresses()), _ -> true);
     var members = awaitStates(three, reference.revision());
     three.assertAllRun();
     var violations = new ArrayList<String>();
@@ -140,7 +140,7 @@ final class TortureTest {
           .until(() -> three.status(node).filter(now -> now.revision() == revision).isPresent());
       states.put(
           node.api().getHost(),
-          StateReader.ofMember(three.tls(), node.api(), LOAD.keys(), revision));
+          StateReader.ofMember(three.access(), node.api(), LOAD.keys(), revision));
     }
     return states;
   }

@@ -206,7 +206,7 @@ public final class SimulatedKubernetes {
     }
     pieces.put(managedObject, Long.toString(++version));
     switch (managedObject) {
-      case ADMIN_SECRET, PEER_SERVICE, CLIENT_SERVICE, READ_SERVICE -> {}
+      case ADMIN_SECRET, ROOT_SECRET, PEER_SERVICE, CLIENT_SERVICE, READ_SERVICE -> {}
       case READ_REPLICAS -> readers.scale(read.getSpec().readReplicas());
       case DISRUPTION_BUDGET -> budget = Optional.of(wantedBudget);
       case STATEFUL_SET -> {
