@@ -73,7 +73,7 @@ import sys.storage.raft.node.tls.NodeTls;
     sortOptions = false,
     footer = {
       "",
-      "Backup commands: backup, archive, send-backup, try-backup, read-backup.",
+      "Backup commands: backup, backups, archive, send-backup, try-backup, read-backup.",
       "To see what fills the store, who changed it, and to undo that: usage, changes, rewind.",
       "To limit what a prefix may store: quota.",
       "To move in from a running etcd, use the command etcd.",

@@ -37,6 +37,7 @@ final class ArchiveCommand implements Callable<Integer> {
 
   private static final long LOOK_AGAIN_MILLIS = 500;
 
+  private static final long LINGERING_MILLIS = 100;
   private static final long AFTER_FAILURE_MILLIS = 1_000;
 
   /** The process exits after failing for this long, so that the operator reports the cause. */
@@ -94,6 +95,10 @@ final class ArchiveCommand implements Callable<Integer> {
           "Members show this ID in their status, with the archive's progress. Environment variable: RAFT_ARCHIVER_ID.")
   private String id;
 
+  /** Only the operator sets this, because Kubernetes stops its pod together with the members'. */
+  @Option(names = "--linger", hidden = true, defaultValue = "${env:RAFT_ARCHIVE_LINGER_SECONDS:-0}")
+  private int lingerSeconds;
+
   private final CountDownLatch asked = new CountDownLatch(1);
   private final CountDownLatch ended = new CountDownLatch(1);
 
@@ -141,6 +146,7 @@ final class ArchiveCommand implements Callable<Integer> {
           pauseMillis = AFTER_FAILURE_MILLIS;
         }
       }
+      linger(archive);
       archive.flush();
       return 0;
     } catch (IOException e) {
@@ -149,6 +155,23 @@ final class ArchiveCommand implements Callable<Integer> {
     } finally {
       asked.countDown();
       ended.countDown();
+    }
+  }
+
+  /** Members that were told to stop still acknowledge writes for some seconds. */
+  private void linger(LogArchiver archive) throws InterruptedException {
+    long began = System.nanoTime();
+    int failures = 0;
+    // After one failure, another member may still have later entries.
+    while (failures < members.size()
+        && System.nanoTime() - began < TimeUnit.SECONDS.toNanos(lingerSeconds)) {
+      try {
+        Thread.sleep(archive.work() ? 0 : LINGERING_MILLIS);
+        failures = 0;
+      } catch (IOException e) {
+        log.info("nothing is archived after entry {}: {}", archive.position(), e.getMessage());
+        failures++;
+      }
     }
   }
 
@@ -191,7 +214,7 @@ final class ArchiveCommand implements Callable<Integer> {
   private void end() {
     asked.countDown();
     try {
-      var _ = ended.await(LAST_WRITE_SECONDS, TimeUnit.SECONDS);
+      var _ = ended.await(lingerSeconds + LAST_WRITE_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -16,6 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import sys.storage.raft.node.backup.store.BackupStore;
 import sys.storage.raft.node.snapshot.TransferThrottle;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
 
 /** Takes one backup. */
 @Command(
@@ -178,11 +179,11 @@ final class BackupCommand implements Callable<Integer> {
               made.confirmed(),
               fitting(cleanup.deleted()),
               brief(cleanup.problems())),
-          "%s holds %s: revision %d, %d bytes, taken from %s%s"
+          "%s holds %s: etcd revision %d, %d bytes, taken from %s%s"
               .formatted(
                   store.describe(),
                   made.name(),
-                  made.revision(),
+                  EtcdRevisions.toEtcd(made.revision()),
                   made.sizeBytes(),
                   made.member(),
                   made.confirmed()

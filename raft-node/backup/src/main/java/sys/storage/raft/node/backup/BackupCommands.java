@@ -7,7 +7,7 @@ import picocli.CommandLine;
 public final class BackupCommands {
 
   private static final List<String> NAMES =
-      List.of("backup", "send-backup", "try-backup", "archive", "read-backup");
+      List.of("backup", "backups", "send-backup", "try-backup", "archive", "read-backup");
 
   private BackupCommands() {}
 
@@ -16,6 +16,7 @@ public final class BackupCommands {
     if (List.of(arguments).stream().anyMatch(NAMES::contains)) {
       program
           .addSubcommand(BackupCommand.class)
+          .addSubcommand(ListBackupsCommand.class)
           .addSubcommand(SendBackupCommand.class)
           .addSubcommand(TryBackupCommand.class)
           .addSubcommand(ArchiveCommand.class)

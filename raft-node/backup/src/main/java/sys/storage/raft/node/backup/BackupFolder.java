@@ -40,6 +40,16 @@ record BackupFolder(
     return cluster + "-" + id.toString().substring(0, 8);
   }
 
+  /** Returns the folders of all clusters in a store. */
+  static List<String> all(BackupStore store) throws IOException {
+    return store.folders().stream().filter(it -> it.matches(".+-[0-9a-f]{8}")).toList();
+  }
+
+  /** Returns the name of a folder's cluster. */
+  static String cluster(String folder) {
+    return folder.substring(0, folder.lastIndexOf('-'));
+  }
+
   /** Returns the folder in the name of a backup. */
   static String of(String backup) {
     return backup.split("/", 2)[0];
@@ -115,6 +125,16 @@ record BackupFolder(
       }
     }
     return usable;
+  }
+
+  /**
+   * Whether another owner has taken a backup since this backup's owner began. One that ended before
+   * is its predecessor.
+   */
+  boolean hasRivalOf(Manifest backup) {
+    return backups.stream()
+        .dropWhile(it -> !it.owner().equals(backup.owner()))
+        .anyMatch(it -> !it.owner().shares(backup.owner()));
   }
 
   /** An owner's current {@link Manifest#history}. */

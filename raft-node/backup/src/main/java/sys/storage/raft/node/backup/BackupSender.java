@@ -5,7 +5,9 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.admin.AdminRequest;
@@ -74,7 +76,31 @@ final class BackupSender {
   }
 
   private Optional<RestoreReport> reportOf(String name) throws IOException {
-    return Manifest.read(store, Manifest.file(name)).map(RestoreReport::of);
+    Optional<Manifest> backup = Manifest.read(store, Manifest.file(name));
+    if (backup.isEmpty()) {
+      return Optional.empty();
+    }
+    var notes =
+        new ArrayList<>(aboutPlain(backup.get().key().isEmpty() ? List.of(name) : List.of()));
+    RestorableTimes.of(store, BackupFolder.of(name))
+        .end()
+        .filter(backup.get().taken()::isBefore)
+        .ifPresent(end ->
+            notes.add(
+                "later writes, until %s, can be restored by naming only the folder %s"
+                    .formatted(end, BackupFolder.of(name))));
+    return Optional.of(RestoreReport.of(backup.get()).withNotes(notes));
+  }
+
+  /** Whoever can write to the store can forge a file that is not encrypted. */
+  private List<String> aboutPlain(List<String> files) throws IOException {
+    return files.isEmpty() || !store.keys().encrypts()
+        ? List.of()
+        : List.of(
+            "%s%s was not encrypted, so the key does not vouch for it"
+                .formatted(
+                    files.getFirst(),
+                    files.size() > 1 ? " (and %d more)".formatted(files.size() - 1) : ""));
   }
 
   private static Optional<RestoreReport> earlierReport(Path note) throws IOException {
@@ -89,9 +115,9 @@ final class BackupSender {
     try {
       Files.delete(file); // Saving creates the file again.
       RestoreReport report;
-      try (PointInTimeState past = PointInTimeState.at(store, name, moment, directory)) {
+      try (PointInTimeState past = PointInTimeState.exactly(store, name, moment, directory)) {
         past.save(file);
-        report = past.report();
+        report = past.report().withNotes(aboutPlain(past.plainFiles()));
       }
       try (InputStream in = Files.newInputStream(file)) {
         var progress = new ProgressLog("sending the state to " + member, Files.size(file));

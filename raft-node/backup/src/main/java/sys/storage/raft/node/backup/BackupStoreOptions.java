@@ -40,7 +40,7 @@ final class BackupStoreOptions {
       names = "--key-file",
       paramLabel = "FILE",
       description =
-          "File with age keys, from age-keygen. The first key encrypts new files, and all keys open older ones.")
+          "File with age keys, from age-keygen -pq=false. The first key encrypts new files, and all keys open older ones.")
   private Optional<String> keyFile = Optional.empty();
 
   @Option(

@@ -43,6 +43,7 @@ public final class LogArchiver {
   private final ArchiveOptions options;
   private final ArchiveSourceSelector sources;
   private final LaterHistories histories;
+  private final NeededKeys keys;
 
   /** The cluster whose log is being archived. */
   private volatile Optional<UUID> clusterId = Optional.empty();
@@ -69,6 +70,7 @@ public final class LogArchiver {
     this.clock = clock;
     this.options = options;
     this.histories = new LaterHistories(store, options.owner());
+    this.keys = new NeededKeys(store, options.owner());
     this.sources = new ArchiveSourceSelector(calls, options.members());
   }
 
@@ -91,6 +93,11 @@ public final class LogArchiver {
   public boolean work() throws IOException, InterruptedException {
     writeIfDue(); // Write before reading, so the draft stops growing while the store fails.
     joinLaterHistory();
+    if (draft.isPresent()
+        && keys.haveLostTheNewestBackup(folder().orElseThrow(), clock.instant())) {
+      log.warn("the key file no longer opens the newest backup");
+      leaveLog();
+    }
     boolean more;
     try {
       more = read();
@@ -205,7 +212,8 @@ public final class LogArchiver {
     Instant asked = clock.instant();
     Optional<ArchiverProgress> progress =
         storedUntil.map(until ->
-            new ArchiverProgress(options.archiver(), until, Duration.between(until, asked).abs()));
+            new ArchiverProgress(
+                options.archiver(), until, Duration.between(until, asked).abs(), keys.missing()));
     LogAnswer answer = calls.log(source.member(), into.last(), progress);
     if (!(answer instanceof LogPage page)) {
       log.warn(

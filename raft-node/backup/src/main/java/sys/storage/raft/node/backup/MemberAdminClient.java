@@ -158,11 +158,12 @@ final class MemberAdminClient implements BackupSource, AutoCloseable {
   }
 
   private static String parameters(ArchiverProgress progress) {
-    return "&archivedUntil=%d&delayMillis=%d&archiver=%s"
-        .formatted(
-            progress.until().toEpochMilli(),
-            progress.delay().toMillis(),
-            URLEncoder.encode(progress.archiver(), UTF_8));
+    return progress.missingKey().map("&missingKey="::concat).orElse("")
+        + "&archivedUntil=%d&delayMillis=%d&archiver=%s"
+            .formatted(
+                progress.until().toEpochMilli(),
+                progress.delay().toMillis(),
+                URLEncoder.encode(progress.archiver(), UTF_8));
   }
 
   @Override

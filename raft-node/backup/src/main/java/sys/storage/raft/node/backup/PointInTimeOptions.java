@@ -6,14 +6,11 @@ import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
 
 /** Options that select the point in time to recover. */
 public final class PointInTimeOptions {
 
-  @Option(
-      names = "--revision",
-      paramLabel = "NUMBER",
-      description = "Recovers the state as of this revision from the archived log.")
   private Optional<Long> revision = Optional.empty();
 
   @Option(
@@ -21,9 +18,22 @@ public final class PointInTimeOptions {
       paramLabel = "TIME",
       converter = TimeConverter.class,
       description =
-          "Recovers the state at this time, such as 2026-12-23T10:15:00Z, from the archived log. A time after"
-              + " the end of the log selects the end of the log, with a warning.")
+          "Recovers the state at this time, such as 2026-12-23T10:15:00Z, from the archived log.")
   private Optional<Instant> time = Optional.empty();
+
+  private boolean latest;
+
+  @Option(
+      names = "--etcd-revision",
+      paramLabel = "NUMBER",
+      description =
+          "Recovers the state as of this revision from the archived log. It is the number that etcdctl, changes and rewind print.")
+  void setEtcdRevision(long number) {
+    revision = Optional.of(EtcdRevisions.fromEtcd(number));
+  }
+
+  @Option(names = "--revision", hidden = true, converter = FormerRevision.class)
+  void setFormerRevision(long unused) {}
 
   /** Called by picocli, which then sets the fields. */
   PointInTimeOptions() {}
@@ -34,6 +44,17 @@ public final class PointInTimeOptions {
     this.time = time;
   }
 
+  /** Selects the last state that the archive has. */
+  static PointInTimeOptions latest() {
+    var options = new PointInTimeOptions();
+    options.latest = true;
+    return options;
+  }
+
+  boolean isLatest() {
+    return latest;
+  }
+
   Optional<Long> revision() {
     return revision;
   }
@@ -42,9 +63,9 @@ public final class PointInTimeOptions {
     return time;
   }
 
-  /** Whether a revision or a time was given. Otherwise the backup is used without the log. */
+  /** Whether a point in the log is meant. Otherwise the backup is used without the log. */
   boolean isGiven() {
-    return revision.isPresent() || time.isPresent();
+    return latest || revision.isPresent() || time.isPresent();
   }
 
   /** Whether the backup was taken at or before this point in time. */
@@ -56,8 +77,18 @@ public final class PointInTimeOptions {
   @Override
   public String toString() {
     return revision
-        .map(number -> "revision " + number)
-        .orElseGet(() -> time.map(Instant::toString).orElse("the moment of the backup"));
+        .map(number -> "revision " + EtcdRevisions.toEtcd(number))
+        .orElseGet(() ->
+            time.map(Instant::toString)
+                .orElse(latest ? "the latest state" : "the moment of the backup"));
+  }
+
+  private static final class FormerRevision implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String text) {
+      throw new TypeConversionException(
+          "this option counted one lower than etcdctl, changes and rewind. Use --etcd-revision with their number");
+    }
   }
 
   private static final class TimeConverter implements ITypeConverter<Instant> {

@@ -20,6 +20,7 @@ import sys.storage.raft.node.snapshot.ProgressListener;
 import sys.storage.raft.node.snapshot.StandaloneSnapshotFiles;
 import sys.storage.raft.node.standby.StandbyFiles;
 import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.standby.DivergedWrites;
 import sys.storage.raft.node.state.standby.StandbyStorage;
@@ -41,7 +42,14 @@ public final class PointInTimeState implements AutoCloseable {
   /** The time of the last replayed entry; empty while the state is still that of the backup. */
   private Optional<Instant> replayed = Optional.empty();
 
+  private final List<String> plainFiles = new ArrayList<>();
   private boolean endsEarly;
+
+  /** Why the state is not the one that was asked for. */
+  private Optional<String> miss = Optional.empty();
+
+  /** The time up to which the state is known to be the cluster's latest. */
+  private Optional<Instant> provenUntil = Optional.empty();
 
   /** A standby's log contains whole snapshots of its primary, which do not fit on the heap. */
   private record Spools(Path directory) implements StandbyStorage {
@@ -103,6 +111,20 @@ public final class PointInTimeState implements AutoCloseable {
     }
   }
 
+  /**
+   * As {@link #at}, but fails instead of returning another state than the one that was asked for.
+   */
+  static PointInTimeState exactly(
+      BackupStore store, String name, PointInTimeOptions moment, Path directory)
+      throws IOException, InterruptedException {
+    PointInTimeState past = at(store, name, moment, directory);
+    if (past.miss.isPresent()) {
+      past.close();
+      throw new UnusableBackupException(past.miss.get());
+    }
+    return past;
+  }
+
   private static Manifest named(BackupStore store, String name) throws IOException {
     return Manifest.read(store, Manifest.file(name))
         .orElseThrow(() ->
@@ -151,21 +173,43 @@ public final class PointInTimeState implements AutoCloseable {
   }
 
   private void replay(BackupFolder folder) throws IOException {
+    // A running archiver may write a checkpoint that is ahead of the files that were listed before.
+    List<ArchiveCheckpoint> checkpoints =
+        ArchiveCheckpoint.read(
+            store, ArchivedLog.folder(BackupFolder.of(backup.name())), backup.owner());
     var chain = new ArchiveChain(store, backup);
-    if (!hasRevision() && chain.follow(file -> file.read(store, this::execute))) {
-      checkEnd(chain, folder);
+    if (!hasRevision() && chain.follow(this::replayFile)) {
+      checkEnd(chain, folder, checkpoints);
     }
-    moment
-        .revision()
-        .filter(wanted -> wanted != state.revision())
-        .ifPresent(
-            wanted -> warnings.add("no entry of the log ends at revision %d".formatted(wanted)));
-    if (folder.ownedBy(backup.owner()).size() < folder.backups().size()) {
+    if (moment.revision().filter(wanted -> wanted != state.revision()).isPresent()) {
+      miss =
+          Optional.of(
+              "no entry of the log ends at %s: the next revision that can be restored is %d"
+                  .formatted(moment, etcdRevision()));
+      warnings.add(miss.get());
+    }
+    if (folder.hasRivalOf(backup)) {
       warnings.add(
-          ("the folder also has backups of another RaftCluster with the same cluster ID. This"
-                  + " restore follows %s; name a backup of the other one to follow that")
+          "the folder also has backups of another RaftCluster with the same cluster ID. This restore follows %s; name a backup of the other one to follow that"
               .formatted(backup.name()));
+      if (moment.isLatest()) {
+        miss =
+            Optional.of(
+                "two clusters have written to %s at the same time, as a copy of the volumes does: name one of the backups that raft-node backups lists, and a time"
+                    .formatted(BackupFolder.of(backup.name())));
+      }
     }
+  }
+
+  private boolean replayFile(ArchivedLog file) throws IOException {
+    if (file.key().isEmpty()) {
+      plainFiles.add(file.name());
+    }
+    return file.read(store, this::execute);
+  }
+
+  private long etcdRevision() {
+    return EtcdRevisions.toEtcd(state.revision());
   }
 
   private boolean execute(Entry entry, Instant committed) {
@@ -185,11 +229,10 @@ public final class PointInTimeState implements AutoCloseable {
   }
 
   /** The log has ended before an entry proved that the moment was reached. */
-  private void checkEnd(ArchiveChain chain, BackupFolder folder) throws IOException {
+  private void checkEnd(
+      ArchiveChain chain, BackupFolder folder, List<ArchiveCheckpoint> checkpoints)
+      throws IOException {
     LogMark end = chain.reached();
-    List<ArchiveCheckpoint> checkpoints =
-        ArchiveCheckpoint.read(
-            store, ArchivedLog.folder(BackupFolder.of(backup.name())), backup.owner());
     Optional<Instant> completeUntil =
         Stream.concat(
                 Stream.of(time()).filter(_ -> replayed.isPresent() || backup.confirmed()),
@@ -198,7 +241,10 @@ public final class PointInTimeState implements AutoCloseable {
                     .map(ArchiveCheckpoint::time))
             .max(Comparator.naturalOrder());
     if (moment.revision().isEmpty()
-        && completeUntil.filter(until -> !moment.time().orElseThrow().isAfter(until)).isPresent()) {
+        && moment
+            .time()
+            .flatMap(wanted -> completeUntil.filter(until -> !wanted.isAfter(until)))
+            .isPresent()) {
       return;
     }
     chain.requireNoDamage();
@@ -215,13 +261,26 @@ public final class PointInTimeState implements AutoCloseable {
       throw new UnusableBackupException(
           ("cannot recover %s: the archived log in %s has a gap between revision %d, as of %s, and"
                   + " later entries. Restore to that time, or to a time after the next backup")
-              .formatted(moment, store.describe(), state.revision(), time()));
+              .formatted(moment, store.describe(), etcdRevision(), time()));
     }
     if (moment.revision().isPresent()) {
       throw new UnusableBackupException(
           "the archived log in %s ends at revision %d, as of %s, before %s"
-              .formatted(store.describe(), state.revision(), time(), moment));
+              .formatted(store.describe(), etcdRevision(), time(), moment));
     }
+    if (moment.isLatest()) {
+      endAtLatest(folder, completeUntil);
+      return;
+    }
+    miss =
+        Optional.of(
+            "cannot reach %s: the last moment that %s proves is %s, at revision %d. Name only the folder %s to restore that. If the log was archived elsewhere, name that destination"
+                .formatted(
+                    moment,
+                    store.describe(),
+                    completeUntil.orElse(time()),
+                    etcdRevision(),
+                    BackupFolder.of(backup.name())));
     endsEarly = true;
     warnings.add(
         completeUntil
@@ -229,6 +288,20 @@ public final class PointInTimeState implements AutoCloseable {
                 "the archive ends at %s, before the requested time %s: any later writes are missing"
                     .formatted(until, moment))
             .orElseGet(() -> RestoreReport.of(backup).warning().orElseThrow()));
+  }
+
+  private void endAtLatest(BackupFolder folder, Optional<Instant> completeUntil) {
+    provenUntil = completeUntil;
+    if (completeUntil.isEmpty()) {
+      RestoreReport.of(backup).warning().ifPresent(warnings::add);
+    }
+    miss =
+        folder.unreadable().stream()
+            .filter(it -> it.written().isAfter(completeUntil.orElse(time())))
+            .findFirst()
+            .map(it ->
+                "the last moment that can be restored is %s, but a later backup exists: %s"
+                    .formatted(completeUntil.orElse(time()), it.problem()));
   }
 
   private boolean hasLaterState(Manifest other) {
@@ -252,9 +325,18 @@ public final class PointInTimeState implements AutoCloseable {
         ? new RestoreReport(
             backup.name(),
             state.revision(),
-            time().toString(),
-            Optional.of(String.join("; ", warnings)).filter(text -> !text.isEmpty()))
+            provenUntil.orElse(time()).toString(),
+            Optional.of(String.join("; ", warnings)).filter(text -> !text.isEmpty()),
+            List.of())
         : RestoreReport.of(backup);
+  }
+
+  /** The backup and the replayed log files that are not encrypted. */
+  List<String> plainFiles() {
+    return Stream.concat(
+            Stream.of(backup).filter(it -> it.key().isEmpty()).map(Manifest::name),
+            plainFiles.stream())
+        .toList();
   }
 
   /** Whether the archive ends before the requested time, so that writes may be missing. */

@@ -22,7 +22,7 @@ import sys.storage.raft.node.state.command.KeyValue;
     mixinStandardHelpOptions = true,
     description = {
       "Prints the value that a key had when a backup was taken. With --time or"
-          + " --revision, prints its value at any other point that the archived log covers.",
+          + " --etcd-revision, prints its value at any other point that the archived log covers.",
       "The command needs as much memory as a member of the cluster. It exits with 3 if the key did not"
           + " exist."
     },
@@ -41,7 +41,7 @@ final class ReadBackupCommand implements Callable<Integer> {
       paramLabel = "NAME",
       required = true,
       description =
-          "Name of a backup, including its folder. With --time or --revision, the folder is enough.")
+          "A backup with its folder, such as demo-1b2c3d4e/monday. Only a folder, or the name of a cluster, means its latest state, unless --time or --etcd-revision is given.")
   private String backup;
 
   @Option(
@@ -68,7 +68,7 @@ final class ReadBackupCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     try (BackupStore store = destination.open();
-        PointInTimeState past = PointInTimeState.at(store, backup, moment, directory)) {
+        PointInTimeState past = load(store)) {
       past.report()
           .warning()
           .ifPresent(text -> spec.commandLine().getErr().println("Warning: " + text));
@@ -76,7 +76,9 @@ final class ReadBackupCommand implements Callable<Integer> {
       if (found.isEmpty()) {
         spec.commandLine()
             .getErr()
-            .println("there was no key %s at revision %d".formatted(key, past.state().revision()));
+            .println(
+                "there was no key %s at etcd revision %d"
+                    .formatted(key, past.report().etcdRevision()));
         return ABSENT;
       }
       print(found.get().value().bytes());
@@ -85,6 +87,11 @@ final class ReadBackupCommand implements Callable<Integer> {
       spec.commandLine().getErr().println(e.getMessage());
       return FAILED;
     }
+  }
+
+  private PointInTimeState load(BackupStore store) throws IOException, InterruptedException {
+    RestoreTarget target = RestoreTarget.of(store, backup, moment, Optional.empty());
+    return PointInTimeState.exactly(store, target.name(), target.moment(), directory);
   }
 
   /** A writer would replace the bytes that are no UTF-8, as in the objects of Kubernetes. */

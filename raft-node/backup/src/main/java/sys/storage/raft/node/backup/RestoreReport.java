@@ -1,8 +1,13 @@
 package sys.storage.raft.node.backup;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
 
 /**
  * The state that a restore has reached.
@@ -10,9 +15,22 @@ import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
  * @param backup the backup from which the restore has started
  * @param time when the last restored entry was written, or else when the backup was taken
  * @param warning present if the state may not be the one that was asked for
+ * @param notes what the user should know although the state is the one that was asked for
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
-public record RestoreReport(String backup, long revision, String time, Optional<String> warning) {
+@JsonIgnoreProperties(value = "etcdRevision", allowGetters = true)
+public record RestoreReport(
+    String backup, long revision, String time, Optional<String> warning, List<String> notes) {
+
+  /** The number that etcdctl, changes and rewind print for this state. */
+  @JsonProperty
+  public long etcdRevision() {
+    return EtcdRevisions.toEtcd(revision);
+  }
+
+  RestoreReport withNotes(List<String> given) {
+    return new RestoreReport(backup, revision, time, warning, given);
+  }
 
   /** Returns the report for a backup that is restored without the archived log. */
   static RestoreReport of(Manifest backup) {
@@ -22,11 +40,13 @@ public record RestoreReport(String backup, long revision, String time, Optional<
         backup.takenAt(),
         backup.confirmed()
             ? Optional.empty()
-            : Optional.of(EtcdctlSnapshotFormat.unconfirmedWarning(backup.name())));
+            : Optional.of(EtcdctlSnapshotFormat.unconfirmedWarning(backup.name())),
+        List.of());
   }
 
   String text() {
-    return "revision %d, as of %s".formatted(revision, time)
+    return "etcd revision %d, as of %s".formatted(etcdRevision(), time)
+        + notes.stream().map("; "::concat).collect(Collectors.joining())
         + warning.map(text -> ". Warning: " + text).orElse("");
   }
 }

@@ -43,7 +43,8 @@ final class SendBackupCommand implements Callable<Integer> {
       names = "--backup",
       paramLabel = "NAME",
       required = true,
-      description = "Name of the backup in the store, including its folder.")
+      description =
+          "A backup with its folder, such as demo-1b2c3d4e/monday. Only a folder, or the name of a cluster, means its latest state, unless --time or --etcd-revision is given.")
   private String backup;
 
   @Option(
@@ -87,7 +88,7 @@ final class SendBackupCommand implements Callable<Integer> {
       paramLabel = "DIR",
       defaultValue = "${sys:java.io.tmpdir}",
       description =
-          "Working directory for --time and --revision. It needs free space for twice the size of the state. Default:"
+          "Working directory for the archived log. It needs free space for twice the size of the state. Default:"
               + " ${DEFAULT-VALUE}")
   private Path directory;
 
@@ -116,8 +117,9 @@ final class SendBackupCommand implements Callable<Integer> {
   }
 
   /** Returns the warning for a restore that has no report. */
-  private Optional<String> warning(BackupStore store) throws IOException, InterruptedException {
-    if (moment.isGiven()) {
+  private Optional<String> warning(BackupStore store, RestoreTarget target)
+      throws IOException, InterruptedException {
+    if (target.moment().isGiven()) {
       return Optional.of(
           "an earlier attempt restored the member, and its report is lost: check the newest writes");
     }
@@ -130,14 +132,15 @@ final class SendBackupCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     try (MemberAdminClient calls = access.open();
         BackupStore store = destination.open()) {
+      RestoreTarget target = RestoreTarget.of(store, backup, moment, Optional.of(clusterId));
       Optional<RestoreReport> reached =
-          new BackupSender(calls, store, moment, directory)
+          new BackupSender(calls, store, target.moment(), directory)
               .bring(
-                  backup,
+                  target.name(),
                   member,
                   new AdminRequest.Restore(clusterId, operatorEpoch, new Member(name, incarnation)),
                   new TransferThrottle(TransferThrottle.UNLIMITED));
-      Optional<String> warning = reached.isPresent() ? Optional.empty() : warning(store);
+      Optional<String> warning = reached.isPresent() ? Optional.empty() : warning(store, target);
       report.done(
           spec.commandLine().getOut(),
           result(reached, warning),

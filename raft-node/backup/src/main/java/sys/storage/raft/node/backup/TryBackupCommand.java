@@ -113,9 +113,8 @@ final class TryBackupCommand implements Callable<Integer> {
 
   private static String text(TrialRestore.Found found) {
     String contents =
-        "revision %d (%d in the etcd API) with %d %s"
+        "etcd revision %d with %d %s"
             .formatted(
-                found.revision(),
                 EtcdRevisions.toEtcd(found.revision()),
                 found.keys(),
                 found.keys() == 1 ? "key" : "keys");

@@ -28,12 +28,6 @@ public interface EtcdMoveApi extends AdminApi, StandbyApi {
   Answer<EtcdCheckResult> checkEtcd();
 
   /**
-   * Hands a person's confirmation to the leader, whose status then shows its effect. Needs feature
-   * level 13.
-   */
-  Answer<AdminResult.Standby> confirm(AdminRequest.Confirm request);
-
-  /**
    * The alarms of an etcd, each of which stops its writes.
    *
    * @param active their types, such as {@code NOSPACE}

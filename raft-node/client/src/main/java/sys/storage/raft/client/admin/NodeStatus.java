@@ -590,9 +590,19 @@ public record NodeStatus(
    *     archiver's clock, such as {@code 2027-03-01T12:00:00Z}
    * @param delayMillis how long ago {@code until} was. The value does not depend on the difference
    *     between two clocks
+   * @param missingKey the start of a public key that opens stored files, and that the archiver
+   *     lacks
    */
+  @JsonInclude(JsonInclude.Include.NON_ABSENT)
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Archive(String archiver, String until, long delayMillis) {}
+  public record Archive(
+      String archiver, String until, long delayMillis, Optional<String> missingKey) {
+
+    /** Creates the progress of an archiver that has all keys. */
+    public Archive(String archiver, String until, long delayMillis) {
+      this(archiver, until, delayMillis, Optional.empty());
+    }
+  }
 
   /**
    * The state of authentication on a member.

@@ -17,7 +17,7 @@ import sys.storage.raft.client.Login;
  * @param authority the CA certificates to trust, as PEM; if absent, the JVM's defaults
  * @param certificate a client certificate as PEM, if the primary requires one
  * @param key the private key of that certificate, as PEM
- * @param promotion absent means {@link PromotionMode#AUTOMATIC}. A release before feature level 10
+ * @param promotion absent means {@link PromotionMode#PLANNED}. A release before feature level 10
  *     refuses this field
  * @param kind absent means {@link PrimaryKind#RAFTCLUSTER}. A release before feature level 12
  *     refuses this field

@@ -8,7 +8,7 @@ public enum PromotionMode {
   @JsonProperty("automatic")
   AUTOMATIC,
 
-  /** Never. The promotion waits until the primary hands over. */
+  /** Only once a person has confirmed it. This is the default. */
   @JsonProperty("planned")
   PLANNED,
 

@@ -15,4 +15,10 @@ public interface StandbyApi {
 
   /** Starts the promotion of a standby, which the cluster completes. Call this on the leader. */
   Answer<AdminResult.Standby> promote(AdminRequest.Promote request);
+
+  /**
+   * Hands a person's confirmation to the leader, whose status then shows its effect. Needs feature
+   * level 13.
+   */
+  Answer<AdminResult.Standby> confirm(AdminRequest.Confirm request);
 }

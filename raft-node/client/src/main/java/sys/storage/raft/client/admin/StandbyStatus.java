@@ -52,6 +52,7 @@ public record StandbyStatus(
    *     absent before the first copy
    * @param delayRevisions how far the standby is behind the primary's last known revision
    * @param etcd present if the primary is an etcd
+   * @param takeover lets a person end a promotion without the primary's hand-over
    */
   @JsonInclude(JsonInclude.Include.NON_ABSENT)
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -60,7 +61,8 @@ public record StandbyStatus(
       String message,
       Optional<Long> delayMillis,
       long delayRevisions,
-      Optional<EtcdSwitch> etcd) {
+      Optional<EtcdSwitch> etcd,
+      Optional<Confirmation> takeover) {
     /** The standby copies the primary's log. */
     public static final String FOLLOWING = "following";
 
@@ -79,6 +81,16 @@ public record StandbyStatus(
     /** Creates the progress of a standby whose primary is a RaftCluster. */
     public Copying(String state, String message, Optional<Long> delayMillis, long delayRevisions) {
       this(state, message, delayMillis, delayRevisions, Optional.empty());
+    }
+
+    /** Creates the progress of a standby that offers no takeover. */
+    public Copying(
+        String state,
+        String message,
+        Optional<Long> delayMillis,
+        long delayRevisions,
+        Optional<EtcdSwitch> etcd) {
+      this(state, message, delayMillis, delayRevisions, etcd, Optional.empty());
     }
   }
 

@@ -23,6 +23,11 @@ public final class ArchiveSource implements MemberListener {
   private volatile Optional<NodeStorage> storage = Optional.empty();
   private volatile Optional<Report> report = Optional.empty();
 
+  private volatile long deliveredIndex;
+
+  /** An archiver asks twice a second. */
+  private static final long READER_NANOS = 3_000_000_000L;
+
   private record Report(ArchiverProgress progress, long receivedNanos) {}
 
   @Override
@@ -50,6 +55,7 @@ public final class ArchiveSource implements MemberListener {
         LogPageReader.read(
             new MemberLog(member, storage.orElseThrow(), ages), after, expected, confirmed);
     if (answer instanceof LogPage page) {
+      deliveredIndex = after + page.entries().size();
       member.logExported(after, page.entries().size(), after + page.entries().size() >= applied);
     }
     return answer;
@@ -107,16 +113,25 @@ public final class ArchiveSource implements MemberListener {
     report = Optional.of(new Report(progress, System.nanoTime()));
   }
 
+  /** Whether an archiver reads from this member. */
+  public boolean hasReader() {
+    return report
+        .filter(last -> System.nanoTime() - last.receivedNanos() < READER_NANOS)
+        .isPresent();
+  }
+
+  public boolean hasDelivered(long index) {
+    return deliveredIndex >= index;
+  }
+
   /** The progress of the archive; empty if no archiver has reported any. */
   public Optional<NodeStatus.Archive> status() {
     return report.map(last ->
         new NodeStatus.Archive(
             last.progress().archiver(),
             last.progress().until().toString(),
-            last.progress()
-                .delay()
-                .plusNanos(System.nanoTime() - last.receivedNanos())
-                .toMillis()));
+            last.progress().delay().plusNanos(System.nanoTime() - last.receivedNanos()).toMillis(),
+            last.progress().missingKey()));
   }
 
   /** The archive has all writes before this time, in seconds since 1970; 0 when unknown. */

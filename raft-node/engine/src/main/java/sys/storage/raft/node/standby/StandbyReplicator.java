@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.client.admin.PromotionMode;
+import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.node.remedy.Remedy;
 import sys.storage.raft.node.state.lineage.ClusterRole;
@@ -41,6 +42,7 @@ public final class StandbyReplicator implements AutoCloseable {
   private final LocalClusterAccess cluster;
   private final ReadableState state;
   private final ReplicationLag delay = new ReplicationLag();
+  private final Confirmations confirmations = new Confirmations();
   private Optional<PrimarySnapshotLoader> load = Optional.empty();
   private Optional<PromotionAttempt> takeover = Optional.empty();
   private long nextLoadNanos;
@@ -62,7 +64,23 @@ public final class StandbyReplicator implements AutoCloseable {
         last.state,
         last.message,
         delay.millis(recorded, wallMillis()),
-        delay.revisions(state.revision()));
+        delay.revisions(state.revision()),
+        Optional.empty(),
+        takeoverCode(state.lineage())
+            .map(code -> new StandbyStatus.Confirmation(code, confirmations.has(code))));
+  }
+
+  /** Hands a person's confirmation to the next step. Any thread may call this. */
+  public void confirm(String code) {
+    confirmations.receive(code);
+  }
+
+  /** The code with which a person forces this promotion, and no later one. */
+  private Optional<String> takeoverCode(Lineage lineage) {
+    return lineage.role() == ClusterRole.PROMOTING
+        ? Optional.of(
+            Confirmations.Subject.TAKEOVER.code(cluster.id(), lineage.standing().version()))
+        : Optional.empty();
   }
 
   private long wallMillis() {
@@ -74,12 +92,14 @@ public final class StandbyReplicator implements AutoCloseable {
    * example, to copy entries or to load part of a snapshot.
    *
    * @param primary empty if this member does not have the primary's endpoints and credentials
-   * @param mode when a promotion may end without a hand-over
+   * @param asked when a promotion may end without a hand-over
    * @return how long to wait before the next step
    */
-  public Duration step(Optional<PrimaryClient> primary, PromotionMode mode)
+  public Duration step(Optional<PrimaryClient> primary, PromotionMode asked)
       throws InterruptedException {
     Lineage lineage = state.lineage();
+    PromotionMode mode =
+        takeoverCode(lineage).filter(confirmations::has).isPresent() ? PromotionMode.FORCED : asked;
     takeover =
         lineage.role() == ClusterRole.PROMOTING
             ? takeover

@@ -14,7 +14,6 @@ public final class StoredPrimaryAccess {
   private final RaftNode node;
   private final StandbyFiles files;
   private volatile Optional<StoredAccess> stored;
-  private volatile boolean deleted;
 
   public StoredPrimaryAccess(RaftNode node, StandbyFiles files) {
     this.node = node;
@@ -28,14 +27,9 @@ public final class StoredPrimaryAccess {
         .map(StoredAccess::access);
   }
 
-  /**
-   * A member that was never given the access, for example because it has just joined, cannot know
-   * whether the primary answers. It waits. A caller that deletes the access asks for the opposite.
-   */
+  /** Taking over without a hand-over can make two primaries, so it must have been asked for. */
   public PromotionMode promotionMode() {
-    return get()
-        .map(access -> access.promotion().orElse(PromotionMode.AUTOMATIC))
-        .orElse(deleted ? PromotionMode.AUTOMATIC : PromotionMode.PLANNED);
+    return get().flatMap(PrimaryAccess::promotion).orElse(PromotionMode.PLANNED);
   }
 
   /** Returns whether anything changed. */
@@ -47,7 +41,7 @@ public final class StoredPrimaryAccess {
     }
     files.writeAccess(next);
     stored = next;
-    deleted = next.isEmpty();
+
     return true;
   }
 }

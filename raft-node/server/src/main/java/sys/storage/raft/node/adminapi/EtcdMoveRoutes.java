@@ -108,7 +108,7 @@ public final class EtcdMoveRoutes implements AutoCloseable {
     var request = AdminJsonCodec.read(ctx, AdminRequest.Confirm.class);
     preconditions.checkLeads(check(request));
     if (!link.confirm(request.code())) {
-      throw notYet("the leader does not copy an etcd at the moment: see raft-node etcd status");
+      throw notYet("the leader does not copy an etcd or a primary at the moment: see its status");
     }
     AdminJsonCodec.write(ctx, new AdminResult.Standby(false, link.status()));
   }

@@ -79,7 +79,9 @@ public final class LogRoutes {
           return new ArchiverProgress(
               archiver,
               Instant.ofEpochMilli(until),
-              Duration.ofMillis(Math.clamp(delay, 0, Long.MAX_VALUE / 2)));
+              Duration.ofMillis(Math.clamp(delay, 0, Long.MAX_VALUE / 2)),
+              Optional.ofNullable(ctx.queryParam("missingKey"))
+                  .filter(it -> it.matches("age1[0-9a-z]{8}")));
         });
   }
 

@@ -20,6 +20,7 @@ import sys.storage.raft.node.member.MemberView;
  *   <li>It stops listening, and only then sends its clients away, so that none comes back.
  *   <li>It finishes their calls, and closes their ports.
  *   <li>It finishes the requests that other members have forwarded.
+ *   <li>It lets an archiver fetch the last entries, because all members may be stopping.
  * </ol>
  *
  * <p>All limits together stay below the 30 s after which the kubelet kills a pod.
@@ -38,10 +39,12 @@ final class Departure {
 
   private static final Duration LONGEST_CALLS = Duration.ofSeconds(10);
   private static final Duration LONGEST_FORWARDED = Duration.ofSeconds(2);
+  private static final Duration LONGEST_ARCHIVING = Duration.ofMillis(1500);
   private static final long LOOK_MILLIS = 20;
 
   private final Engine engine;
   private final ClientPorts clients;
+  private final Drainable admin;
   private final List<Drainable> ports = new ArrayList<>();
   private long arrivals;
   private long lastArrivalNanos = System.nanoTime();
@@ -51,7 +54,7 @@ final class Departure {
     this.clients = clients;
     ports.add(clients.api());
     clients.etcd().ifPresent(ports::add);
-    ports.add(internal.admin());
+    this.admin = internal.admin();
   }
 
   void announce() {
@@ -69,10 +72,20 @@ final class Departure {
     // The first attempt may have failed, or another member that stops may have chosen this one.
     LeadershipHandover.run(engine.node);
     RemainingMajority.await(engine);
+    boolean archived = engine.archive.hasReader();
+    if (!archived) {
+      ports.add(admin);
+    }
     finishCalls();
     LeadershipHandover.run(engine.node);
     engine.store.refuseForwarded();
     await(LONGEST_FORWARDED, () -> member.get().load().pendingRequests() == 0);
+    if (archived) {
+      long last = engine.state().appliedIndex();
+      await(LONGEST_ARCHIVING, () -> engine.archive.hasDelivered(last));
+      admin.sendClientsAway();
+      await(QUIET, admin::isDrained);
+    }
   }
 
   private void keepListening() throws InterruptedException {

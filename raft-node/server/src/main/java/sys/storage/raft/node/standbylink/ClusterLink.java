@@ -34,6 +34,13 @@ final class ClusterLink implements PrimaryLink {
     return replicator.orElseThrow().step(connect(access), mode);
   }
 
+  /** Returns false if this member copies nothing. */
+  boolean confirm(String code) {
+    Optional<StandbyReplicator> running = replicator;
+    running.ifPresent(it -> it.confirm(code));
+    return running.isPresent();
+  }
+
   /** Tells the former primary that this cluster has taken over. */
   void fence(PrimaryAccess former) throws IOException, InterruptedException {
     stopCopying();

@@ -161,11 +161,11 @@ public final class StandbyLink implements AutoCloseable {
   }
 
   /**
-   * Hands a person's confirmation to the leader's work. Returns false if this member does not copy
-   * an etcd.
+   * Hands a person's confirmation to the leader's work. Returns false if this member copies
+   * nothing.
    */
   public boolean confirm(String code) {
-    boolean taken = toEtcd.confirm(code);
+    boolean taken = toEtcd.confirm(code) || toCluster.confirm(code);
     wake.release();
     return taken;
   }

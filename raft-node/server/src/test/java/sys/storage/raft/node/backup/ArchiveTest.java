@@ -30,6 +30,7 @@ import sys.storage.raft.client.admin.FaultRule;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.node.Main;
 import sys.storage.raft.node.TestNode;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.testing.Http;
 import sys.storage.raft.node.testing.TestCluster;
 
@@ -56,7 +57,7 @@ class ArchiveTest {
   }
 
   private static long revision(TestCluster cluster) {
-    return ok(cluster.leader().admin().status(true)).revision();
+    return EtcdRevisions.toEtcd(ok(cluster.leader().admin().status(true)).revision());
   }
 
   /** Until the archive has all that is committed: a follower hears of it a moment later. */
@@ -84,6 +85,10 @@ class ArchiveTest {
     return "demo-11111111/" + files("demo-11111111").getFirst().replaceAll("\\..*", "");
   }
 
+  private String latest() throws IOException {
+    return output(0, "--backup=demo");
+  }
+
   /** Returns the value, or the error. */
   private String read(int expected, String... moment) throws IOException {
     return output(expected, moment).lines().toList().getLast();
@@ -92,7 +97,9 @@ class ArchiveTest {
   private String output(int expected, String... moment) throws IOException {
     var said = new StringWriter();
     var words = new ArrayList<>(List.of("read-backup", "--store=" + program.store()));
-    words.add("--backup=" + anyBackup());
+    if (Stream.of(moment).noneMatch(it -> it.startsWith("--backup="))) {
+      words.add("--backup=" + anyBackup());
+    }
     words.addAll(List.of(moment));
     words.add("k");
     CommandLine command = Main.commandLine();
@@ -118,10 +125,10 @@ class ArchiveTest {
 
       assertThat(read(ABSENT)).as("the backup itself").contains("there was no key k");
       assertThat(read(0, "--time=" + between)).isEqualTo("one");
-      assertThat(read(0, "--revision=" + first)).isEqualTo("one");
-      assertThat(read(0, "--time=" + Instant.now().plusSeconds(60))).isEqualTo("two");
+      assertThat(read(0, "--etcd-revision=" + first)).isEqualTo("one");
+      assertThat(latest()).isEqualTo("two");
       assertThat(read(ABSENT, "--time=" + before)).contains("there was no key k");
-      assertThat(read(1, "--revision=" + (first + 100))).contains("ends at revision");
+      assertThat(read(1, "--etcd-revision=" + (first + 100))).contains("ends at revision");
 
       Path disk = directory.resolve("new");
       var addresses = new TestNode.Addresses();
@@ -158,7 +165,7 @@ class ArchiveTest {
       try (var next = new RunningArchive(program.store(), members)) {
         catchUp(next, cluster);
       }
-      assertThat(read(0, "--time=" + Instant.now().plusSeconds(60))).isEqualTo("two");
+      assertThat(latest()).isEqualTo("two");
       assertThat(files("demo-11111111")).as("one backup, and what stands beside it").hasSize(2);
     }
   }
@@ -203,7 +210,7 @@ class ArchiveTest {
         put(cluster, "one");
         catchUp(archive, cluster);
 
-        assertThat(read(0, "--revision=" + revision(cluster))).isEqualTo("one");
+        assertThat(read(0, "--etcd-revision=" + revision(cluster))).isEqualTo("one");
       }
     }
   }
@@ -222,7 +229,8 @@ class ArchiveTest {
       cluster.stop("n0");
 
       assertThatThrownBy(archive::poll).hasMessageContaining("does not answer");
-      assertThat(read(0, "--revision=" + last.revision())).isEqualTo("last");
+      assertThat(read(0, "--etcd-revision=" + EtcdRevisions.toEtcd(last.revision())))
+          .isEqualTo("last");
     }
   }
 
@@ -257,7 +265,7 @@ class ArchiveTest {
 
       catchUp(archive, cluster);
 
-      assertThat(read(0, "--revision=" + revision(cluster))).hasSameSizeAs(value);
+      assertThat(read(0, "--etcd-revision=" + revision(cluster))).hasSameSizeAs(value);
     }
   }
 
@@ -277,7 +285,7 @@ class ArchiveTest {
   }
 
   @Test
-  void aRestoreWarnsIfTheArchiveEndsBeforeTheRequestedTime() throws Exception {
+  void aRestoreFailsIfTheArchiveEndsBeforeTheRequestedTime() throws Exception {
     try (var cluster = TestCluster.of(directory.resolve("old"), 1)) {
       Instant idle;
       try (var archive = new RunningArchive(program.store(), members(cluster))) {
@@ -289,9 +297,10 @@ class ArchiveTest {
       put(cluster, "two");
 
       assertThat(output(0, "--time=" + idle)).isEqualTo("one");
-      assertThat(output(0, "--time=" + now()))
-          .startsWith("Warning: the archive ends at")
-          .endsWith("one");
+      String refusal = output(1, "--time=" + now());
+      assertThat(output(0, "--time=" + refusal.replaceAll(".* proves is (\\S+), .*", "$1")))
+          .isEqualTo("one");
+      assertThat(output(2, "--revision=1")).contains("Use --etcd-revision");
     }
   }
 
@@ -354,7 +363,7 @@ class ArchiveTest {
       put(cluster, "one");
       catchUp(archive, cluster);
 
-      assertThat(output(0, "--revision=" + revision(cluster))).isEqualTo("one");
+      assertThat(output(0, "--etcd-revision=" + revision(cluster))).isEqualTo("one");
     }
   }
 
@@ -369,10 +378,8 @@ class ArchiveTest {
         program.store());
 
     assertThat(read(0)).isEqualTo("zero");
-    assertThat(output(0, "--revision=3")).isEqualTo("two");
-    assertThat(output(0, "--time=2100-01-01T00:00:00Z"))
-        .contains("the archive ends at")
-        .endsWith("three");
+    assertThat(output(0, "--etcd-revision=4")).isEqualTo("two");
+    assertThat(latest()).isEqualTo("three");
     assertThat(
             program.run(
                 0, List.of("try-backup", "--backup=" + anyBackup(), "--work-dir=" + directory)))

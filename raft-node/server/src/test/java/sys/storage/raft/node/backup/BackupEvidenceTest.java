@@ -17,8 +17,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.Json;
+import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.admin.FaultRequest;
 import sys.storage.raft.client.admin.FaultRule;
+import sys.storage.raft.client.admin.RootPassword;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.standbylink.StandbyTlsTest;
 import sys.storage.raft.node.state.KeyValueState;
@@ -109,14 +111,19 @@ class BackupEvidenceTest {
 
   @Test
   void aLoginAtARestoredCopyGivesNoAccessToTheOriginal() throws Exception {
+    AdminSecrets root = new RootPassword(StandbyTlsTest.PASSWORD).asSecret();
+    Path secrets = Files.write(directory.resolve("secrets"), root.values());
     try (var cluster = TestCluster.withEtcd(directory.resolve("data"), 1);
-        var archive = new RunningArchive(program.store(), List.of(cluster.leader().adminUri()))) {
+        var archive =
+            new RunningArchive(
+                program.store(), List.of(cluster.leader().adminUri()), Owner.NONE, root)) {
       var state = (KeyValueState) cluster.leader().process().node().member().orElseThrow().state();
       await().atMost(PATIENCE).until(() -> state.secret().exists());
       archive.catchUp();
       StandbyTlsTest.addUsers(cluster.etcd(cluster.leader()));
       archive.catchUp();
-      String backup = backUp(cluster, "monday").path("name").asText();
+      program.backup(0, cluster, "monday", "order", "--admin-secrets=" + secrets);
+      String backup = "demo-11111111/monday";
 
       try (TestNode copy = program.restore(directory.resolve("copy"), backup)) {
         var copied = (KeyValueState) copy.process().node().member().orElseThrow().state();

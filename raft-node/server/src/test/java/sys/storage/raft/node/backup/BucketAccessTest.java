@@ -2,6 +2,7 @@ package sys.storage.raft.node.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,28 @@ class BucketAccessTest {
       assertThat(
               backUp(cluster, endpoint, Map.of("RAFT_S3_CA", authority.file(directory).toString())))
           .startsWith("exit 0");
+    }
+  }
+
+  @Test
+  void aCredentialAgentThatDoesNotAnswerIsNamed() throws Exception {
+    try (var cluster = TestCluster.of(directory.resolve("data"), 1);
+        var bucket = new MemoryBucket()) {
+      URI stopped;
+      try (var agent = new MemoryBucket()) {
+        stopped = agent.endpoint();
+      }
+      assertThat(
+              backUp(
+                  cluster,
+                  bucket.endpoint().toString(),
+                  Map.of(
+                      "AWS_ACCESS_KEY_ID",
+                      "",
+                      "AWS_CONTAINER_CREDENTIALS_FULL_URI",
+                      stopped.toString())))
+          .startsWith("exit 1")
+          .contains("credential agent");
     }
   }
 

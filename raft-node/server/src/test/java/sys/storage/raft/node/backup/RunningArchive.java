@@ -27,8 +27,13 @@ public final class RunningArchive implements AutoCloseable {
 
   public RunningArchive(Path store, List<URI> members, Owner owner, AdminSecrets secrets)
       throws IOException {
+    this(new VolumeStore(store), members, owner, secrets);
+  }
+
+  RunningArchive(BackupStore store, List<URI> members, Owner owner, AdminSecrets secrets)
+      throws IOException {
     this.calls = new MemberAdminClient(Optional.empty(), secrets);
-    this.store = new VolumeStore(store);
+    this.store = store;
     this.archive =
         new LogArchiver(
             calls,

@@ -99,7 +99,6 @@ record StoreServer(
             "azurite-blob",
             "--inMemoryPersistence",
             "--disableTelemetry",
-            "--skipApiVersionCheck",
             "--blobHost=127.0.0.1",
             "--blobPort=" + port);
     command.environment().put("AZURITE_ACCOUNTS", ACCOUNT + ":" + SECRET);

@@ -102,7 +102,7 @@ class TryBackupTest {
   void aFileWithoutAManifestIsReportedWithItsOwnRevision() throws Exception {
     try (var cluster = TestCluster.of(directory.resolve("old"), 1)) {
       assertThat(tried(0, backup(cluster, "first") + ".snapshot").path("text").asText())
-          .startsWith("revision 1 (2 in the etcd API) with 1 key");
+          .startsWith("etcd revision 2 with 1 key");
     }
   }
 

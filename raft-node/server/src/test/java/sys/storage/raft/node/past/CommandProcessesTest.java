@@ -119,7 +119,8 @@ class CommandProcessesTest {
       assertThat(run(store.arguments("changes " + umlaut), "", Redirect.PIPE).out().toStringUtf8())
           .contains("/müller/a");
       List<String> read =
-          List.of(("read-backup " + umlaut + "a --revision=2" + store.archiveFlags()).split(" "));
+          List.of(
+              ("read-backup " + umlaut + "a --etcd-revision=3" + store.archiveFlags()).split(" "));
       assertThat(run(read, "", Redirect.PIPE).out()).isEqualTo(binary.concat(bytes("\n")));
       assertThat(run(read, "", FULL_DISK).exitCode()).isEqualTo(1);
 

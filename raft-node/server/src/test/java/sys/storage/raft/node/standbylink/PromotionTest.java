@@ -71,7 +71,7 @@ class PromotionTest {
       standbys.forEach(standby -> standby.awaitCopyOf(primary));
       StandbyTlsTest.addUsers(primary.etcd());
       automatic.tell(access(primary.endpoints(), "wrong", PromotionMode.AUTOMATIC));
-      planned.tell(access(List.of("http://127.0.0.1:1"), "wrong", PromotionMode.PLANNED));
+      planned.tell(PrimaryAccess.of("by default", List.of("http://127.0.0.1:1")));
       forced.tell(access(primary.endpoints(), "wrong", PromotionMode.FORCED));
 
       standbys.forEach(Region::beginPromotion);
@@ -83,6 +83,8 @@ class PromotionTest {
       assertThat(forced.awaitPromotion().lossless()).isFalse();
       automatic.tell(access(primary.endpoints(), StandbyTlsTest.PASSWORD, PromotionMode.AUTOMATIC));
       assertThat(automatic.awaitPromotion().lossless()).isTrue();
+      planned.confirmTakeover();
+      assertThat(planned.awaitPromotion().lossless()).isFalse();
     }
   }
 

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.PrimaryAccess;
+import sys.storage.raft.client.admin.PromotionMode;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.member.MemberOptions;
@@ -47,7 +48,15 @@ record Region(TestCluster cluster) implements AutoCloseable {
   }
 
   void tell(Region primary) {
-    tell(PrimaryAccess.of(UUID.randomUUID().toString(), primary.endpoints()));
+    tell(
+        new PrimaryAccess(
+            UUID.randomUUID().toString(),
+            primary.endpoints(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(PromotionMode.AUTOMATIC)));
   }
 
   void follow(Region primary) {
@@ -69,6 +78,16 @@ record Region(TestCluster cluster) implements AutoCloseable {
   StandbyStatus.Promotion promote() {
     beginPromotion();
     return awaitPromotion();
+  }
+
+  void confirmTakeover() {
+    String code =
+        awaitStatus(it -> it.copying().flatMap(StandbyStatus.Copying::takeover).isPresent())
+            .copying()
+            .flatMap(StandbyStatus.Copying::takeover)
+            .orElseThrow()
+            .code();
+    ok(cluster.leader().admin().confirm(new AdminRequest.Confirm(cluster.id(), 1, code)));
   }
 
   void beginPromotion() {

@@ -146,7 +146,9 @@ class StandbyTest {
       long lost = a.etcd().put("only-a", "zwölf");
       a.cluster().stop("n0");
 
-      assertThat(b.promote()).isEqualTo(new StandbyStatus.Promotion(1, false, false));
+      b.beginPromotion();
+      b.confirmTakeover();
+      assertThat(b.awaitPromotion()).isEqualTo(new StandbyStatus.Promotion(1, false, false));
       assertThat(b.etcd().put("only-b", "1")).as("a revision is never reused").isGreaterThan(lost);
 
       RaftMember returned = a.cluster().start("n0").process().node().member().orElseThrow();

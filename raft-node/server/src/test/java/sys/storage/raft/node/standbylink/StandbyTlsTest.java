@@ -29,7 +29,7 @@ import sys.storage.raft.node.tls.TlsClusterTest;
 /** A standby of a primary that requires TLS and users. */
 public class StandbyTlsTest {
 
-  static final String PASSWORD = "pässword of all";
+  public static final String PASSWORD = "pässword of all";
 
   public static void addUsers(EtcdClient etcd) {
     var auth = AuthGrpc.newBlockingStub(etcd.channel()).withWaitForReady();

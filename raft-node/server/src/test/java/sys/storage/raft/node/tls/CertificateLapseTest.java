@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.testing.TestCluster;
@@ -31,6 +32,8 @@ import sys.storage.raft.node.testing.TlsFixture;
 /** A certificate stops working on every port when anything that made it valid ends. */
 @Tag("long")
 class CertificateLapseTest {
+
+  private static final String SECRET = "secret-of-the-admin-port";
 
   private static final String HOST = TlsFixture.HOST;
 
@@ -68,6 +71,10 @@ class CertificateLapseTest {
 
   private TestNode start(String furtherAuthorities) throws IOException {
     Files.writeString(trusted, ownAuthority + furtherAuthorities);
+    var secrets = new AdminSecrets(List.of(SECRET));
+    tls.cluster
+        .addresses()
+        .askForSecrets(Files.write(root.resolve("secrets"), secrets.values()), secrets);
     tls.cluster.growWithEtcd(1);
     return tls.cluster.node("n0");
   }
@@ -83,7 +90,8 @@ class CertificateLapseTest {
   /** Returns whether the member answers with anything but 401. */
   private static boolean serves(Socket socket, String path) throws SocketTimeoutException {
     try {
-      String request = "GET " + path + " HTTP/1.1\r\nHost: x\r\n\r\n";
+      String request =
+          "GET " + path + " HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer " + SECRET + "\r\n\r\n";
       socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
       var in = new DataInputStream(socket.getInputStream());
       var seen = new StringBuilder();

@@ -14,7 +14,10 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.raft.node.backup.store.BackupStore;
 import sys.storage.raft.node.backup.store.StoreException;
@@ -172,6 +175,14 @@ final class Destination implements BackupStore {
         .subMap(directory + "/", directory + "0")
         .forEach((name, content) -> found.put(name, new Listed(content.length, writtenAt(name))));
     return found;
+  }
+
+  @Override
+  public SortedSet<String> folders() throws StoreException {
+    call();
+    return files.keySet().stream()
+        .map(name -> name.split("/", 2)[0])
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   @Override

@@ -97,7 +97,7 @@ public final class BackupKeys {
       } catch (GeneralSecurityException | RuntimeException _) {
         // The text is not quoted, because it may be a secret key.
         throw new IOException(
-            "recipient %d is not a public key: take the line that age-keygen -y prints"
+            "recipient %d is not a public key: take the line that age-keygen -y prints for a key from age-keygen -pq=false"
                 .formatted(recipients.size()));
       }
     }

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.disk.DiskTrouble;
 
 /**
@@ -19,6 +21,7 @@ import sys.storage.raft.node.disk.DiskTrouble;
  */
 public final class KeyFile {
 
+  private static final Logger log = LoggerFactory.getLogger(KeyFile.class);
   private static final String KEY_PREFIX = "AGE-SECRET-KEY-";
   private static final int MAX_BYTES = 1 << 20;
 
@@ -70,6 +73,7 @@ public final class KeyFile {
 
   private List<BackupKeys.Identity> identities(byte[] content) throws IOException {
     var identities = new ArrayList<BackupKeys.Identity>();
+    var problems = new ArrayList<String>();
     List<String> lines = text(content).lines().map(String::strip).toList();
     for (int i = 0; i < lines.size(); i++) {
       if (lines.get(i).isEmpty() || lines.get(i).startsWith("#")) {
@@ -78,14 +82,23 @@ public final class KeyFile {
       try {
         identities.add(BackupKeys.Identity.of(lines.get(i)));
       } catch (GeneralSecurityException | RuntimeException _) {
-        throw new IOException(
-            "line %d of %s is not a key: it must begin with %s1, as age-keygen writes it"
-                .formatted(i + 1, path, KEY_PREFIX));
+        problems.add(
+            "line %d of %s %s"
+                .formatted(
+                    i + 1,
+                    path,
+                    lines.get(i).startsWith(KEY_PREFIX + "PQ-")
+                        ? "is a post-quantum key, which cannot be read yet"
+                        : "is not a key that begins with " + KEY_PREFIX + "1"));
       }
     }
     if (identities.isEmpty()) {
-      throw new IOException("%s holds no key: create one with age-keygen".formatted(path));
+      throw new IOException(
+          "%s: create a key with age-keygen -pq=false"
+              .formatted(problems.isEmpty() ? path + " holds no key" : problems.getFirst()));
     }
+    problems.forEach(
+        it -> log.warn("{}, so it is skipped: create a key with age-keygen -pq=false", it));
     return identities;
   }
 

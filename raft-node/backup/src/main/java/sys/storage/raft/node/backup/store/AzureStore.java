@@ -4,9 +4,11 @@ import com.azure.core.util.BinaryData;
 import com.azure.core.util.Context;
 import com.azure.storage.blob.BlobContainerClient;
 import com.azure.storage.blob.BlobContainerClientBuilder;
+import com.azure.storage.blob.BlobServiceVersion;
 import com.azure.storage.blob.models.BlobItem;
 import com.azure.storage.blob.models.BlobRange;
 import com.azure.storage.blob.models.BlobStorageException;
+import com.azure.storage.blob.models.DeleteSnapshotsOptionType;
 import com.azure.storage.blob.models.DownloadRetryOptions;
 import com.azure.storage.blob.models.ListBlobsOptions;
 import com.azure.storage.blob.options.BlockBlobSimpleUploadOptions;
@@ -31,9 +33,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.utils.Md5Utils;
@@ -73,7 +78,10 @@ public final class AzureStore implements BackupStore {
    */
   public AzureStore(Options options, Map<String, String> environment, Duration silence)
       throws StoreException {
-    this.description = "azure://%s/%s".formatted(options.account(), options.container());
+    this.description =
+        "azure://%s/%s/%s"
+            .formatted(options.account(), options.container(), options.prefix())
+            .replaceFirst("/$", "");
     this.prefix = options.prefix().isEmpty() ? "" : options.prefix() + "/";
     this.connections = BucketConnections.of(options.authority(), silence, environment);
     var builder =
@@ -84,6 +92,9 @@ public final class AzureStore implements BackupStore {
                     .map(URI::toString)
                     .orElse("https://%s.blob.core.windows.net".formatted(options.account())))
             .containerName(options.container())
+            // The library's default is its newest version, which services outside the public cloud
+            // refuse.
+            .serviceVersion(BlobServiceVersion.V2019_07_07)
             .httpClient(new AzureConnections(connections))
             .retryOptions(
                 new RequestRetryOptions(
@@ -211,8 +222,21 @@ public final class AzureStore implements BackupStore {
   }
 
   @Override
+  public SortedSet<String> folders() throws StoreException {
+    return told(() ->
+        container.listBlobsByHierarchy(prefix).stream()
+            .filter(it -> Boolean.TRUE.equals(it.isPrefix()))
+            .map(it -> it.getName().substring(prefix.length(), it.getName().length() - 1))
+            .collect(Collectors.toCollection(TreeSet::new)));
+  }
+
+  @Override
   public void delete(String name) throws StoreException {
-    var _ = told(() -> blob(name).deleteIfExists());
+    var _ =
+        told(() ->
+            blob(name)
+                .deleteIfExistsWithResponse(
+                    DeleteSnapshotsOptionType.INCLUDE, null, null, Context.NONE));
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import sys.storage.raft.node.backup.encryption.BackupKeys;
 
 /**
@@ -39,6 +40,9 @@ public interface BackupStore extends Closeable {
 
   /** Describes the files that {@link #list} names. */
   SortedMap<String, Listed> files(String directory) throws StoreException;
+
+  /** Lists the directories. */
+  SortedSet<String> folders() throws StoreException;
 
   /** Deletes the unfinished uploads that killed processes left in a directory long ago. */
   default void deleteAbandoned(String directory) throws StoreException {}

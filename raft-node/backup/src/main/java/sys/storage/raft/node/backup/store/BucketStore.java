@@ -12,7 +12,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -109,8 +111,8 @@ public final class BucketStore implements BackupStore {
       return call.get();
     } catch (Credentials.UnavailableException e) {
       throw new StoreException(
-          "the token service (STS) gave no credentials for %s: %s. Check the role, and HTTPS_PROXY if a proxy is needed"
-              .formatted(describe(), Throwables.getRootCause(e)),
+          "%s gave no credentials for %s: %s. Check the role, the network policies, and HTTPS_PROXY if a proxy is needed"
+              .formatted(e.getMessage(), describe(), Throwables.getRootCause(e)),
           e);
     } catch (S3Exception e) {
       throw S3Refusals.of(describe(), e);
@@ -134,8 +136,14 @@ public final class BucketStore implements BackupStore {
         throw e;
       }
       // The answer to a HEAD has no body. A listing names a wrong key, region or bucket.
-      var _ = listing(() -> s3.listObjectsV2(it -> it.bucket(bucket).prefix(prefix).maxKeys(1)));
-      if (e.kind() == StoreException.Kind.MISSING) {
+      // Ceph answers 403 for a missing object if listing is allowed only below a prefix.
+      boolean exists =
+          listing(() -> s3.listObjectsV2(it -> it.bucket(bucket).prefix(prefix + name).maxKeys(1)))
+              .contents()
+              .stream()
+              .anyMatch(it -> it.key().equals(prefix + name));
+      if (e.kind() == StoreException.Kind.MISSING
+          || (e.kind() == StoreException.Kind.REFUSED && !exists)) {
         return OptionalLong.empty();
       }
       throw e;
@@ -180,6 +188,17 @@ public final class BucketStore implements BackupStore {
                             Objects.requireNonNullElse(object.lastModified(), Instant.EPOCH)),
                     (first, _) -> first,
                     TreeMap::new)));
+  }
+
+  @Override
+  public SortedSet<String> folders() throws StoreException {
+    return listing(() ->
+        s3
+            .listObjectsV2Paginator(it -> it.bucket(bucket).prefix(prefix).delimiter("/"))
+            .commonPrefixes()
+            .stream()
+            .map(it -> it.prefix().substring(prefix.length(), it.prefix().length() - 1))
+            .collect(Collectors.toCollection(TreeSet::new)));
   }
 
   @Override
@@ -232,7 +251,7 @@ public final class BucketStore implements BackupStore {
 
   @Override
   public String describe() {
-    return "s3://" + bucket;
+    return ("s3://" + bucket + "/" + prefix).replaceFirst("/$", "");
   }
 
   @Override

@@ -36,7 +36,9 @@ final class Credentials {
       return webIdentity(region, silence, environment);
     }
     if (isSet(environment, "AWS_CONTAINER_CREDENTIALS_FULL_URI")) {
-      return ContainerCredentialsProvider.create();
+      return naming(
+          "the Kubernetes node's credential agent (Pod Identity)",
+          ContainerCredentialsProvider.create());
     }
     throw new StoreException(
         "there are no credentials for the store: set %s and AWS_SECRET_ACCESS_KEY, for example from a Secret, or give the pod's service account a workload identity"
@@ -61,11 +63,15 @@ final class Credentials {
             .roleArn(environment.get("AWS_ROLE_ARN"))
             .webIdentityTokenFile(Path.of(environment.getOrDefault(TOKEN_FILE, "")))
             .build();
+    return naming("the token service (STS)", provider);
+  }
+
+  private static AwsCredentialsProvider naming(String service, AwsCredentialsProvider provider) {
     return () -> {
       try {
         return provider.resolveCredentials();
       } catch (SdkException | UncheckedIOException | IllegalStateException e) {
-        throw new UnavailableException(e);
+        throw new UnavailableException(service, e);
       }
     };
   }
@@ -74,12 +80,12 @@ final class Credentials {
     return !environment.getOrDefault(variable, "").isEmpty();
   }
 
-  /** The token service has failed, and the bucket was not asked. */
+  /** The service that the message names has failed, and the bucket was not asked. */
   static final class UnavailableException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    private UnavailableException(RuntimeException cause) {
-      super(cause);
+    private UnavailableException(String service, RuntimeException cause) {
+      super(service, cause);
     }
   }
 }

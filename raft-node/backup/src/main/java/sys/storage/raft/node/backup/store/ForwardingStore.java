@@ -3,6 +3,7 @@ package sys.storage.raft.node.backup.store;
 import java.io.IOException;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import sys.storage.raft.node.backup.encryption.BackupKeys;
 
 /** Passes every call on to another store, and owns that store. */
@@ -32,6 +33,11 @@ abstract class ForwardingStore implements BackupStore {
   @Override
   public SortedMap<String, Listed> files(String directory) throws StoreException {
     return store.files(directory);
+  }
+
+  @Override
+  public SortedSet<String> folders() throws StoreException {
+    return store.folders();
   }
 
   @Override

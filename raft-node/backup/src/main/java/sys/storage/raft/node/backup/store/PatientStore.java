@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -114,6 +115,11 @@ public final class PatientStore extends ForwardingStore {
   @Override
   public SortedMap<String, Listed> files(String directory) throws StoreException {
     return ask(() -> store.files(directory));
+  }
+
+  @Override
+  public SortedSet<String> folders() throws StoreException {
+    return ask(store::folders);
   }
 
   @Override

@@ -18,8 +18,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -99,7 +102,8 @@ public final class VolumeStore implements BackupStore {
   public OptionalLong size(String name) throws StoreException {
     return told(() -> {
       try {
-        return OptionalLong.of(Files.size(root.resolve(name)));
+        Path file = root.resolve(name);
+        return Files.isDirectory(file) ? OptionalLong.empty() : OptionalLong.of(Files.size(file));
       } catch (NoSuchFileException _) {
         return OptionalLong.empty();
       }
@@ -129,6 +133,14 @@ public final class VolumeStore implements BackupStore {
       }
     }
     return found;
+  }
+
+  @Override
+  public SortedSet<String> folders() throws StoreException {
+    return paths(root).stream()
+        .filter(Files::isDirectory)
+        .map(it -> String.valueOf(it.getFileName()))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private static Optional<Listed> listed(Path file) throws IOException {

@@ -108,7 +108,7 @@ class BucketStoreTest implements StoreContract {
     bucket.refuse(status, code, "No.");
 
     assertThatThrownBy(() -> store.size("demo/monday.json"))
-        .hasMessageStartingWith("s3://backups says %s: No. ", code)
+        .hasMessageStartingWith("s3://backups/raft says %s: No. ", code)
         .hasMessageContaining(advice)
         .isInstanceOfSatisfying(
             StoreException.class, e -> assertThat(e.kind()).isEqualTo(StoreException.Kind.FAILED));
@@ -122,7 +122,7 @@ class BucketStoreTest implements StoreContract {
 
     assertThatThrownBy(
             () -> write(store, "demo-1/tuesday.snapshot", bytes(5 << 20), bytes(5 << 20)))
-        .hasMessageStartingWith("s3://backups says XMinioStorageFull: The disk is full.");
+        .hasMessageStartingWith("s3://backups/raft says XMinioStorageFull: The disk is full.");
 
     assertThat(bucket.unfinishedUploads()).isZero();
     assertThat(store.list("demo-1")).containsExactly("demo-1/monday.json");
@@ -136,7 +136,8 @@ class BucketStoreTest implements StoreContract {
     try (BackupStore impatient = bucket.open(MemoryBucket.NAME, Duration.ofMillis(100))) {
       assertThatThrownBy(() -> impatient.size("demo-1/monday.json"))
           .isInstanceOf(StoreException.class)
-          .hasMessageContaining("s3://backups cannot be reached: java.net.SocketTimeoutException");
+          .hasMessageContaining(
+              "s3://backups/raft cannot be reached: java.net.SocketTimeoutException");
     }
   }
 
@@ -146,6 +147,6 @@ class BucketStoreTest implements StoreContract {
 
     assertThatThrownBy(() -> store.size("demo-1/monday.json"))
         .isInstanceOf(StoreException.class)
-        .hasMessageContainingAll("s3://backups cannot be reached", "Connection refused");
+        .hasMessageContainingAll("s3://backups/raft cannot be reached", "Connection refused");
   }
 }

@@ -51,6 +51,7 @@ public final class MemoryBucket implements AutoCloseable {
   private volatile long room = Long.MAX_VALUE;
   private volatile boolean silent;
   private volatile boolean writeOnce;
+  private volatile boolean hidesMissing;
   private final Set<String> cold = ConcurrentHashMap.newKeySet();
   private final Map<String, Instant> written = new ConcurrentHashMap<>();
   private final Map<String, String> uploadKeys = new ConcurrentHashMap<>();
@@ -96,6 +97,11 @@ public final class MemoryBucket implements AutoCloseable {
   /** Refuses to overwrite or delete anything, as a retention policy of Google's does. */
   public void lock() {
     writeOnce = true;
+  }
+
+  /** Answers 403 for a missing object, as Ceph does if listing is limited to a prefix. */
+  public void hideMissing() {
+    hidesMissing = true;
   }
 
   /** Refuses to read the objects that exist now. */
@@ -274,6 +280,16 @@ public final class MemoryBucket implements AutoCloseable {
           call,
           200,
           "<ListMultipartUploadsResult>%s</ListMultipartUploadsResult>".formatted(found));
+    } else if (query.containsKey("delimiter")) {
+      String prefix = query.getOrDefault("prefix", "");
+      String folders =
+          objects.keySet().stream()
+              .filter(it -> it.startsWith(prefix) && it.indexOf('/', prefix.length()) > 0)
+              .map(it -> it.substring(0, it.indexOf('/', prefix.length()) + 1))
+              .distinct()
+              .map("<CommonPrefixes><Prefix>%s</Prefix></CommonPrefixes>"::formatted)
+              .collect(Collectors.joining());
+      send(call, 200, "<ListBucketResult>%s</ListBucketResult>".formatted(folders));
     } else if (key.isEmpty()) {
       String keys =
           objects.entrySet().stream()
@@ -287,7 +303,11 @@ public final class MemoryBucket implements AutoCloseable {
               .collect(Collectors.joining());
       send(call, 200, "<ListBucketResult>%s</ListBucketResult>".formatted(keys));
     } else if (!objects.containsKey(key)) {
-      error(call, new Refusal(404, "NoSuchKey", "The specified key does not exist."));
+      error(
+          call,
+          hidesMissing
+              ? new Refusal(403, "AccessDenied", "Access denied.")
+              : new Refusal(404, "NoSuchKey", "The specified key does not exist."));
     } else if (cold.contains(key) && call.getRequestMethod().equals("GET")) {
       error(call, new Refusal(403, "InvalidObjectState", "The object is archived."));
     } else {

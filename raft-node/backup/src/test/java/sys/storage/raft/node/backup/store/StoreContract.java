@@ -61,6 +61,8 @@ public interface StoreContract {
           .containsExactly(0L, 7L);
       assertThat(store.read("contract-2/b + %20 &=.json", 0, 7)).isEqualTo(bytes(7));
       assertThat(store.list("contract-none")).isEmpty();
+      assertThat(store.folders()).contains("contract-2", "contract-2-log");
+      assertThat(store.size("contract-2")).isEmpty();
     }
   }
 

@@ -1,6 +1,7 @@
 package sys.storage.raft.node.standby.etcd;
 
 import java.io.IOException;
+import sys.storage.raft.node.standby.Confirmations;
 import sys.storage.raft.node.standby.LocalClusterAccess;
 import sys.storage.raft.node.state.lineage.EtcdSource;
 
@@ -22,7 +23,8 @@ record AccountGuard(LocalClusterAccess cluster, SwitchAlarms alarms, Confirmatio
       return;
     }
     if (!AccountComparison.areSame(cluster.state(), etcd)) {
-      confirmations.require(
+      CopyRefused.unlessConfirmed(
+          confirmations,
           Confirmations.Subject.ACCOUNTS.code(cluster.id(), seen.version()),
           "etcd's accounts have changed during the switch, so the copy has stopped: %s. etcd has its writes back. Check its users, roles and passwords, remove what does not belong there, and then confirm them"
               .formatted(String.join("; ", AccountComparison.differences(cluster.state(), etcd))));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.Serial;
 import java.util.Optional;
 import sys.storage.raft.node.remedy.Remedy;
+import sys.storage.raft.node.standby.Confirmations;
 
 /** Thrown when a person must act before the cluster can follow an etcd, or switch from it. */
 final class CopyRefused extends IOException {
@@ -27,5 +28,13 @@ final class CopyRefused extends IOException {
   /** The confirmation that ends the refusal, if one does. */
   Optional<String> code() {
     return Optional.of(code).filter(it -> !it.isEmpty());
+  }
+
+  /** Returns only if a person has confirmed the code, and otherwise asks the question. */
+  static void unlessConfirmed(Confirmations confirmations, String code, String question)
+      throws CopyRefused {
+    if (!confirmations.has(code)) {
+      throw untilConfirmed(code, question);
+    }
   }
 }

@@ -16,6 +16,7 @@ import sys.storage.raft.etcd.api.AlarmMember;
 import sys.storage.raft.etcd.api.AlarmType;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.node.remedy.Remedy;
+import sys.storage.raft.node.standby.Confirmations;
 import sys.storage.raft.node.standby.LocalClusterAccess;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.lineage.EtcdFindings;

@@ -12,6 +12,7 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raft.etcd.api.AlarmMember;
 import sys.storage.raft.etcd.api.AlarmType;
 import sys.storage.raft.node.remedy.Remedy;
+import sys.storage.raft.node.standby.Confirmations;
 import sys.storage.raft.node.standby.LocalClusterAccess;
 import sys.storage.raft.node.standby.PrimaryClient;
 import sys.storage.raft.node.state.lineage.EtcdSource;

@@ -13,6 +13,7 @@ import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.remedy.Remedy;
+import sys.storage.raft.node.standby.Confirmations;
 import sys.storage.raft.node.standby.Fencing;
 import sys.storage.raft.node.standby.LocalClusterAccess;
 import sys.storage.raft.node.standby.PrimaryClient;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import sys.storage.raft.node.standby.Confirmations;
 import sys.storage.raft.node.standby.LocalClusterAccess;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
@@ -37,7 +38,7 @@ final class HistoryGuard {
   void requireNoHold() throws IOException, InterruptedException {
     if (findings.current().history() instanceof EtcdFindings.OtherHistory(String evidence)) {
       EtcdSource seen = findings.source();
-      confirmations.require(code(seen), question(evidence));
+      CopyRefused.unlessConfirmed(confirmations, code(seen), question(evidence));
       findings.record(seen, it -> it.with(new EtcdFindings.Replaceable()));
       nextMarkNanos = cluster.nanos();
     }

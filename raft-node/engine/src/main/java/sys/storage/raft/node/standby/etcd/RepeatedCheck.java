@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.admin.EtcdCheckResult;
+import sys.storage.raft.node.standby.Confirmations;
 import sys.storage.raft.node.standby.LocalClusterAccess;
 import sys.storage.raft.node.state.lineage.EtcdFindings;
 import sys.storage.raft.node.state.lineage.EtcdSource;

@@ -1,4 +1,4 @@
-package sys.storage.raft.node.standby.etcd;
+package sys.storage.raft.node.standby;
 
 import com.google.common.hash.Hashing;
 import java.util.Locale;
@@ -11,19 +11,20 @@ import java.util.concurrent.atomic.AtomicReference;
  * occasion, so a confirmation that is late, or stays in a manifest, confirms nothing else.
  * Thread-safe.
  */
-final class Confirmations {
+public final class Confirmations {
   private static final int DIGITS = 6;
 
   private final AtomicReference<String> received = new AtomicReference<>("");
 
   /** What a person can confirm. */
-  enum Subject {
+  public enum Subject {
     RISK,
     SHUTDOWN,
     ACCOUNTS,
-    HISTORY;
+    HISTORY,
+    TAKEOVER;
 
-    String code(UUID cluster, Object occasion) {
+    public String code(UUID cluster, Object occasion) {
       return prefix()
           + Hashing.sha256()
               .hashUnencodedChars(cluster + " " + occasion)
@@ -36,26 +37,19 @@ final class Confirmations {
     }
   }
 
-  void receive(String code) {
+  public void receive(String code) {
     received.set(code);
   }
 
-  boolean has(String code) {
+  public boolean has(String code) {
     return code.equals(received.get());
   }
 
-  Optional<String> about(Subject subject) {
+  public Optional<String> about(Subject subject) {
     return Optional.ofNullable(received.get()).filter(it -> it.startsWith(subject.prefix()));
   }
 
-  void discard(String code) {
+  public void discard(String code) {
     received.updateAndGet(it -> it.equals(code) ? "" : it);
-  }
-
-  /** Returns only if a person has confirmed the code, and otherwise asks the question. */
-  void require(String code, String question) throws CopyRefused {
-    if (!has(code)) {
-      throw CopyRefused.untilConfirmed(code, question);
-    }
   }
 }
