@@ -8,10 +8,7 @@ spec:
   replicas: 3
   image: local/raft-node:0.6.0
   storageSize: 10Gi
-  # Deleting the RaftCluster by mistake must not delete the data.
-  retainStorage: true
   # Replace a member whose Kubernetes node has been lost for ten minutes, and keep voters apart.
-  # Local volumes need this, because an upgrade of the node pool deletes one after the other.
   healing: {afterSeconds: 600}
   # Network volumes and other zones answer more slowly than the default of 300 ms assumes.
   electionTimeoutMs: 1000

@@ -61,6 +61,11 @@ spec:
     # The bucket and its token service. Add the port of a private store or a proxy.
     - ports:
         - {port: 443, protocol: TCP}
+    # The agent of EKS Pod Identity, on the Kubernetes node.
+    - to:
+        - ipBlock: {cidr: 169.254.170.23/32}
+      ports:
+        - {port: 80, protocol: TCP}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

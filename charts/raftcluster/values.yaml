@@ -22,8 +22,6 @@ annotations: {}
 spec:
   replicas: 3
   storageSize: 10Gi
-  # Uninstalling the release must not delete the data.
-  retainStorage: true
   healing:
     afterSeconds: 600
   electionTimeoutMs: 1000

@@ -15,15 +15,15 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
+    - jsonPath: .status.etcdRevision
+      name: Etcd Revision
+      type: integer
     - jsonPath: .spec.cluster
       name: Cluster
       type: string
     - jsonPath: .status.phase
       name: Phase
       type: string
-    - jsonPath: .status.revision
-      name: Revision
-      type: integer
     - jsonPath: .status.sizeBytes
       name: Bytes
       type: integer
@@ -98,7 +98,7 @@ spec:
                     description: Encrypt backups and the archived log in the age format
                     properties:
                       keySecret:
-                        description: "Name of a Secret in the same namespace whose entry key.txt holds keys from age-keygen. The first key encrypts new files, and all keys open older ones. Keep a copy outside the Kubernetes cluster"
+                        description: "Name of a Secret in the same namespace whose entry key.txt holds keys from age-keygen -pq=false. The first key encrypts new files, and all keys open older ones. Keep a copy outside the Kubernetes cluster"
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -109,7 +109,7 @@ spec:
                         maxItems: 16
                         type: array
                         x-kubernetes-validations:
-                        - message: "a recipient is a public key, as age-keygen -y prints it"
+                        - message: "a recipient is a public key, as age-keygen -y prints it for a key from age-keygen -pq=false"
                           rule: "self.all(key, key.startsWith('age1') && key.size() == 62)"
                     required:
                     - keySecret
@@ -238,7 +238,7 @@ spec:
                     description: Encrypt backups and the archived log in the age format
                     properties:
                       keySecret:
-                        description: "Name of a Secret in the same namespace whose entry key.txt holds keys from age-keygen. The first key encrypts new files, and all keys open older ones. Keep a copy outside the Kubernetes cluster"
+                        description: "Name of a Secret in the same namespace whose entry key.txt holds keys from age-keygen -pq=false. The first key encrypts new files, and all keys open older ones. Keep a copy outside the Kubernetes cluster"
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -249,7 +249,7 @@ spec:
                         maxItems: 16
                         type: array
                         x-kubernetes-validations:
-                        - message: "a recipient is a public key, as age-keygen -y prints it"
+                        - message: "a recipient is a public key, as age-keygen -y prints it for a key from age-keygen -pq=false"
                           rule: "self.all(key, key.startsWith('age1') && key.size() == 62)"
                     required:
                     - keySecret
@@ -307,6 +307,9 @@ spec:
               duration:
                 description: "How long the backup took, for example 12s"
                 type: string
+              etcdRevision:
+                description: "Latest revision that the backup contains, as etcdctl, changes and rewind print it"
+                type: integer
               location:
                 description: Location of the backup file
                 type: string
@@ -328,7 +331,7 @@ spec:
                 - Succeeded
                 type: string
               revision:
-                description: Latest store revision that the backup contains
+                description: "Latest revision that the backup contains, as the HTTP API counts it"
                 type: integer
               sizeBytes:
                 description: Size of the backup file in bytes

@@ -28,7 +28,7 @@ rules:
   - apiGroups: [""]
     resources: [nodes]
     verbs: [list]
-  # patch: to keep the volume of a member that is healed or moved, if retainStorage is set.
+  # patch: to keep a volume after a forced recovery, or if retainStorage is set.
   - apiGroups: [""]
     resources: [persistentvolumes]
     verbs: [get, patch]

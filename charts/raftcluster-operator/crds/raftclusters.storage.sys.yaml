@@ -488,7 +488,7 @@ spec:
                         description: Encrypt backups and the archived log in the age format
                         properties:
                           keySecret:
-                            description: "Name of a Secret in the same namespace whose entry key.txt holds keys from age-keygen. The first key encrypts new files, and all keys open older ones. Keep a copy outside the Kubernetes cluster"
+                            description: "Name of a Secret in the same namespace whose entry key.txt holds keys from age-keygen -pq=false. The first key encrypts new files, and all keys open older ones. Keep a copy outside the Kubernetes cluster"
                             maxLength: 253
                             minLength: 1
                             type: string
@@ -499,7 +499,7 @@ spec:
                             maxItems: 16
                             type: array
                             x-kubernetes-validations:
-                            - message: "a recipient is a public key, as age-keygen -y prints it"
+                            - message: "a recipient is a public key, as age-keygen -y prints it for a key from age-keygen -pq=false"
                               rule: "self.all(key, key.startsWith('age1') && key.size() == 62)"
                         required:
                         - keySecret
@@ -600,6 +600,9 @@ spec:
                       type: string
                     description: "Annotations for this Service only, such as the settings of a load balancer. They take precedence over spec.annotations"
                     type: object
+                  behindGateway:
+                    description: "Leaves out appProtocol: tcp, because an HTTPRoute or GRPCRoute refuses such a backend. Turn off the retries of the Gateway and of any service mesh, which may otherwise repeat writes"
+                    type: boolean
                   type:
                     default: ClusterIP
                     description: "Type of the Service. NodePort and LoadBalancer admit clients from outside Kubernetes, so enable TLS and authentication first"
@@ -698,7 +701,7 @@ spec:
                 - message: RAFT_HISTORY_REVISIONS in env is not a number from 0 to 10000000
                   rule: "self.all(e, e.name != 'RAFT_HISTORY_REVISIONS' || !has(e.value) || (int(e.value) >= 0 && int(e.value) <= 10000000))"
               healing:
-                description: "Lets the operator replace a member whose volume or Kubernetes node is lost, and move voters out of a node or zone that holds a majority. Off if unset"
+                description: "Lets the operator replace a member whose Kubernetes node stays down, and move voters out of a node or zone that holds a majority. Off if unset. A member whose volume was deleted, or was local to a deleted node, is replaced in any case"
                 properties:
                   afterSeconds:
                     default: 600
@@ -903,7 +906,7 @@ spec:
                     - messageExpression: "'kind ' + self + ' is unknown: use raftcluster or etcd'"
                       rule: "self in ['', 'raftcluster', 'etcd']"
                   promotion:
-                    description: "What happens when replicaOf is removed and the primary does not hand over. automatic (the default): the standby takes over once the primary has not answered for 10 s. planned: the standby keeps waiting. forced: the standby takes over after 10 s, even from a primary that answers. With kind etcd, automatic is the same as planned, and forced takes over even from an etcd that is lost or still runs"
+                    description: "What happens when replicaOf is removed and the primary does not hand over. planned (the default): the standby waits until you confirm the code in the condition Promoted. automatic: it takes over once the primary has not answered for 10 s, although that may still accept writes. forced: the standby takes over after 10 s, even from a primary that answers. With kind etcd, automatic is the same as planned, and forced takes over even from an etcd that is lost or still runs"
                     maxLength: 16
                     type: string
                     x-kubernetes-validations:
@@ -966,11 +969,16 @@ spec:
                 description: "Backup from which a new cluster is restored. Used only once, when the cluster is created"
                 properties:
                   backup:
-                    description: Name of a RaftBackup in the same namespace
+                    description: "Name of a RaftBackup in the same namespace. Without time or etcdRevision, later writes are not restored"
                     maxLength: 253
                     type: string
+                  cluster:
+                    description: "Name of the old RaftCluster, which need not exist any more. Without time or etcdRevision, its latest archived state is restored. Without destination, its files are sought where it stores them, or else in this cluster's backup.destination"
+                    maxLength: 253
+                    minLength: 1
+                    type: string
                   destination:
-                    description: Where the backup is stored. Use it together with name when no RaftBackup exists for the backup
+                    description: Where the files are stored. Use it together with cluster or name
                     properties:
                       azure:
                         description: Store backups in Azure Blob Storage
@@ -1007,7 +1015,7 @@ spec:
                         description: Encrypt backups and the archived log in the age format
                         properties:
                           keySecret:
-                            description: "Name of a Secret in the same namespace whose entry key.txt holds keys from age-keygen. The first key encrypts new files, and all keys open older ones. Keep a copy outside the Kubernetes cluster"
+                            description: "Name of a Secret in the same namespace whose entry key.txt holds keys from age-keygen -pq=false. The first key encrypts new files, and all keys open older ones. Keep a copy outside the Kubernetes cluster"
                             maxLength: 253
                             minLength: 1
                             type: string
@@ -1018,7 +1026,7 @@ spec:
                             maxItems: 16
                             type: array
                             x-kubernetes-validations:
-                            - message: "a recipient is a public key, as age-keygen -y prints it"
+                            - message: "a recipient is a public key, as age-keygen -y prints it for a key from age-keygen -pq=false"
                               rule: "self.all(key, key.startsWith('age1') && key.size() == 62)"
                         required:
                         - keySecret
@@ -1073,12 +1081,16 @@ spec:
                     x-kubernetes-validations:
                     - message: "a destination needs exactly one of persistentVolumeClaim, s3 and azure"
                       rule: "[has(self.persistentVolumeClaim), has(self.s3), has(self.azure)].exists_one(given, given)"
+                  etcdRevision:
+                    description: "Replay the archived log up to this revision, as etcdctl, changes and rewind print it"
+                    minimum: 1.0
+                    type: integer
                   name:
-                    description: "Name of the backup within the destination, including its folder, for example demo-1b2c3d4e/monday. A RaftBackup shows this value in status.name"
+                    description: "Name of the backup within the destination, including its folder, for example demo-1b2c3d4e/monday. A RaftBackup shows this value in status.name. The folder alone means the latest archived state"
                     maxLength: 512
                     type: string
                   revision:
-                    description: "After restoring the backup, replay the archived log up to this revision"
+                    description: "No new restore accepts this field, which counted one lower than etcdctl. Use etcdRevision"
                     type: integer
                   time:
                     description: "After restoring the backup, replay the archived log up to this time, for example 2026-12-23T10:15:00Z"
@@ -1089,13 +1101,13 @@ spec:
                       rule: "self == '' || self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]{1,9})?Z$')"
                 type: object
                 x-kubernetes-validations:
-                - message: "restoreFrom needs either backup (a RaftBackup in the same namespace), or destination and name"
-                  rule: (has(self.backup) && self.backup != '') != (has(self.destination) && has(self.name) && self.name != '')
-                - message: "restoreFrom takes a time or a revision, not both"
-                  rule: '!has(self.time) || self.time == '''' || !has(self.revision) || self.revision == 0'
+                - message: "restoreFrom needs exactly one of cluster, backup (a RaftBackup in the same namespace), and destination with name"
+                  rule: "[has(self.backup) && self.backup != '', has(self.cluster), has(self.destination) && has(self.name) && self.name != ''].exists_one(given, given)"
+                - message: "restoreFrom takes a time or an etcdRevision, not both"
+                  rule: "[has(self.time) && self.time != '', has(self.etcdRevision), has(self.revision) && self.revision != 0].filter(given, given).size() <= 1"
               retainStorage:
                 default: false
-                description: "Keep the PersistentVolumeClaims when members are removed or the cluster is deleted. Healing and replaceVolumes delete a replaced member's claim, but keep its PersistentVolume"
+                description: "Keep the PersistentVolumeClaims of removed members, which you must then delete before a scale-out. Healing and replaceVolumes delete a replaced member's claim, but keep its PersistentVolume. Deleting the cluster keeps the claims in any case"
                 type: boolean
               safetyMode:
                 default: safe

@@ -3,7 +3,7 @@ apiVersion: "v1"
 kind: "Service"
 metadata:
   annotations:
-    storage.sys/digest: "98d39b8eb6bbbefd"
+    storage.sys/digest: "795d0da7e2f87038"
   labels:
     app: "raft-kv"
     app.kubernetes.io/name: "raft-node"
@@ -32,6 +32,16 @@ spec:
     port: 9090
     protocol: "TCP"
     targetPort: "admin"
+  - appProtocol: "tcp"
+    name: "client"
+    port: 8080
+    protocol: "TCP"
+    targetPort: "client"
+  - appProtocol: "tcp"
+    name: "etcd"
+    port: 2379
+    protocol: "TCP"
+    targetPort: 2379
   publishNotReadyAddresses: true
   selector:
     storage.sys/cluster: "demo"

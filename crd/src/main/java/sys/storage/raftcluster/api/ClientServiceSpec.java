@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import java.util.Collections;
@@ -16,7 +17,11 @@ public record ClientServiceSpec(
     @JsonPropertyDescription(
             "Annotations for this Service only, such as the settings of a load balancer. They take"
                 + " precedence over spec.annotations")
-        Map<String, String> annotations) {
+        Map<String, String> annotations,
+    @JsonPropertyDescription(
+            "Leaves out appProtocol: tcp, because an HTTPRoute or GRPCRoute refuses such a backend. Turn off the retries of the Gateway and of any service mesh, which may otherwise repeat writes")
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean behindGateway) {
 
   /** A Service that only pods can reach. */
   public static final ClientServiceSpec DEFAULTS = new ClientServiceSpec();
@@ -31,6 +36,6 @@ public record ClientServiceSpec(
 
   /** The value of an absent field. */
   public ClientServiceSpec() {
-    this(ServiceType.CLUSTER_IP, Map.of());
+    this(ServiceType.CLUSTER_IP, Map.of(), false);
   }
 }

@@ -72,12 +72,20 @@ public record DestinationSpec(
         : this;
   }
 
+  /** Takes the keys of any other destination, unless this one has its own. */
+  public DestinationSpec orKeysOf(DestinationSpec other) {
+    return encryption.asked()
+        ? this
+        : new DestinationSpec(persistentVolumeClaim, s3, azure, other.encryption);
+  }
+
   /** The place of a file there, for people. */
   public String locationOf(String name) {
     if (onVolume()) {
       return "pvc://%s/%s".formatted(persistentVolumeClaim.claimName(), name);
     }
-    String prefix = onAzure() ? azure.prefix() : s3.prefix();
+    // The commands ignore slashes around a prefix.
+    String prefix = (onAzure() ? azure.prefix() : s3.prefix()).replaceAll("^/+|/+$", "");
     String path = prefix.isEmpty() ? name : prefix + "/" + name;
     return onAzure()
         ? "azure://%s/%s/%s".formatted(azure.account(), azure.container(), path)

@@ -10,7 +10,7 @@ import java.util.List;
 /** How the files of a destination are encrypted. */
 public record EncryptionSpec(
     @JsonPropertyDescription(
-            "Name of a Secret in the same namespace whose entry key.txt holds keys from age-keygen. The first key encrypts new files, and all keys open older ones. Keep a copy outside the Kubernetes cluster")
+            "Name of a Secret in the same namespace whose entry key.txt holds keys from age-keygen -pq=false. The first key encrypts new files, and all keys open older ones. Keep a copy outside the Kubernetes cluster")
         @Required
         @Size(min = 1, max = 253)
         String keySecret,
@@ -20,7 +20,8 @@ public record EncryptionSpec(
         @Size(max = 16)
         @ValidationRule(
             value = "self.all(key, key.startsWith('age1') && key.size() == 62)",
-            message = "a recipient is a public key, as age-keygen -y prints it")
+            message =
+                "a recipient is a public key, as age-keygen -y prints it for a key from age-keygen -pq=false")
         List<String> recipients) {
 
   /** The value of an absent field. */

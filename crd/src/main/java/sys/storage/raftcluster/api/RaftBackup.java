@@ -23,8 +23,8 @@ import java.io.Serial;
     jsonPath = ".status.phase",
     type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(
-    name = "Revision",
-    jsonPath = ".status.revision",
+    name = "Etcd Revision",
+    jsonPath = ".status.etcdRevision",
     type = AdditionalPrinterColumn.Type.INTEGER)
 @AdditionalPrinterColumn(
     name = "Bytes",

@@ -8,7 +8,12 @@ import java.util.List;
 /** What came of a backup. */
 public record RaftBackupStatus(
     @JsonPropertyDescription("Current phase of the backup") BackupPhase phase,
-    @JsonPropertyDescription("Latest store revision that the backup contains") long revision,
+    @JsonPropertyDescription("Latest revision that the backup contains, as the HTTP API counts it")
+        long revision,
+    @JsonPropertyDescription(
+            "Latest revision that the backup contains, as etcdctl, changes and rewind print it")
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        long etcdRevision,
     @JsonPropertyDescription("Size of the backup file in bytes") long sizeBytes,
     @JsonPropertyDescription("How long the backup took, for example 12s") String duration,
     @JsonPropertyDescription("SHA-256 checksum of the backup file") String checksum,
@@ -50,6 +55,7 @@ public record RaftBackupStatus(
 
   public RaftBackupStatus {
     phase = phase == null ? BackupPhase.PENDING : phase;
+    etcdRevision = phase == BackupPhase.SUCCEEDED ? revision + 1 : 0;
     duration = duration == null ? "" : duration;
     checksum = checksum == null ? "" : checksum;
     location = location == null ? "" : location;
@@ -79,6 +85,7 @@ public record RaftBackupStatus(
     this(
         phase,
         revision,
+        0,
         sizeBytes,
         duration,
         checksum,
@@ -108,6 +115,7 @@ public record RaftBackupStatus(
     return new RaftBackupStatus(
         now,
         revision,
+        etcdRevision,
         sizeBytes,
         duration,
         checksum,
@@ -127,6 +135,7 @@ public record RaftBackupStatus(
     return new RaftBackupStatus(
         phase,
         revision,
+        etcdRevision,
         sizeBytes,
         duration,
         checksum,

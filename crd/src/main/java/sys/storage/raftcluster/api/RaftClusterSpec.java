@@ -121,9 +121,7 @@ public record RaftClusterSpec(
     @JsonPropertyDescription("The operator changes nothing while this is true") @Default("false")
         boolean paused,
     @JsonPropertyDescription(
-            "Keep the PersistentVolumeClaims when members are removed or the cluster is deleted."
-                + " Healing and replaceVolumes delete a replaced member's claim, but keep its"
-                + " PersistentVolume")
+            "Keep the PersistentVolumeClaims of removed members, which you must then delete before a scale-out. Healing and replaceVolumes delete a replaced member's claim, but keep its PersistentVolume. Deleting the cluster keeps the claims in any case")
         @Default("false")
         boolean retainStorage,
     @JsonPropertyDescription("Resource requests and limits of the member container")
@@ -233,8 +231,7 @@ public record RaftClusterSpec(
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = ReplicaOfSpec.class)
         ReplicaOfSpec replicaOf,
     @JsonPropertyDescription(
-            "Lets the operator replace a member whose volume or Kubernetes node is lost, and move"
-                + " voters out of a node or zone that holds a majority. Off if unset")
+            "Lets the operator replace a member whose Kubernetes node stays down, and move voters out of a node or zone that holds a majority. Off if unset. A member whose volume was deleted, or was local to a deleted node, is replaced in any case")
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = HealingSpec.class)
         HealingSpec healing,
     @JsonPropertyDescription(

@@ -35,7 +35,7 @@ public record ReplicaOfSpec(
                 "'secretName ' + self + ' is not the name of a Secret in the same namespace'")
         String secretName,
     @JsonPropertyDescription(
-            "What happens when replicaOf is removed and the primary does not hand over. automatic (the default): the standby takes over once the primary has not answered for 10 s. planned: the standby keeps waiting. forced: the standby takes over after 10 s, even from a primary that answers. With kind etcd, automatic is the same as planned, and forced takes over even from an etcd that is lost or still runs")
+            "What happens when replicaOf is removed and the primary does not hand over. planned (the default): the standby waits until you confirm the code in the condition Promoted. automatic: it takes over once the primary has not answered for 10 s, although that may still accept writes. forced: the standby takes over after 10 s, even from a primary that answers. With kind etcd, automatic is the same as planned, and forced takes over even from an etcd that is lost or still runs")
         @Size(max = 16)
         @ValidationRule(
             value = "self in ['', 'automatic', 'planned', 'forced']",

@@ -15,7 +15,6 @@ import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminResult;
 import sys.storage.raft.client.admin.AuthApi;
-import sys.storage.raft.client.admin.EtcdMoveApi;
 import sys.storage.raft.client.admin.StandbyApi;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.RaftCluster;
@@ -215,8 +214,7 @@ public final class ActionExecutor {
               member.follow(
                   new AdminRequest.Follow(leader.clusterId(), epoch.getAsLong(), version));
           case Action.Confirm(var leader, String code) ->
-              ((EtcdMoveApi) member)
-                  .confirm(new AdminRequest.Confirm(leader.clusterId(), epoch.getAsLong(), code));
+              member.confirm(new AdminRequest.Confirm(leader.clusterId(), epoch.getAsLong(), code));
           case Action.Promote(var leader, long version) ->
               member.promote(
                   new AdminRequest.Promote(leader.clusterId(), epoch.getAsLong(), version));

@@ -49,6 +49,18 @@ final class ArchiveEvidence {
             .min(Comparator.comparingLong(NodeStatus.Archive::delayMillis));
     Duration age = Duration.between(answers.askedAt(), now);
     boolean steady = pod.runningSince().filter(it -> it.plus(STEADY).isBefore(now)).isPresent();
+    Optional<String> missingKey =
+        progress
+            .filter(it -> isRecent(age.plusMillis(it.delayMillis())))
+            .flatMap(NodeStatus.Archive::missingKey);
+    if (missingKey.isPresent()) {
+      return Finding.no(
+          BackupReason.KEY_MISSING,
+          "new writes are archived, but earlier files need the key %s..., which the Secret %s lacks: put it back below the new key, or delete those backups"
+              .formatted(
+                  missingKey.get(),
+                  cluster.getSpec().backup().destination().encryption().keySecret()));
+    }
     if (progress.filter(it -> isRecent(age.plusMillis(it.delayMillis()))).isPresent()
         || (steady && isRecent(age) && members.stream().anyMatch(ArchiveEvidence::cannotReport))) {
       return Finding.yes(
@@ -68,7 +80,9 @@ final class ArchiveEvidence {
         "%s; see kubectl logs -n %s %s -c %s"
             .formatted(
                 progress
-                    .map(it -> "the archive may lack the writes after " + it.until())
+                    .map(it ->
+                        "the last progress that a member knows of is up to %s, and kubectl raft backups shows the real end"
+                            .formatted(it.until()))
                     .orElse("no member that answers the operator knows of progress of the archive"),
                 cluster.getMetadata().getNamespace(),
                 BackupPods.archiveNameFor(cluster),

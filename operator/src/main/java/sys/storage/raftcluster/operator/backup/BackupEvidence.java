@@ -27,6 +27,7 @@ final class BackupEvidence {
         good.map(BackupHistory::timeOf)
             .orElseGet(() -> Instant.parse(cluster.getMetadata().getCreationTimestamp()));
     return history.all().stream()
+        .filter(it -> !history.isElsewhere(it))
         .filter(it -> history.isOurs(it) || !BackupHistory.timeOf(it).isBefore(since))
         .takeWhile(it -> !good.equals(Optional.of(it)))
         .flatMap(it -> obstacle(it, history, now).stream())
@@ -63,10 +64,10 @@ final class BackupEvidence {
   private static Finding byAge(
       RaftCluster cluster, RaftBackup newest, Optional<Schedule> schedule, Instant now) {
     String text =
-        "%s has revision %d and completed at %s"
+        "%s has etcd revision %d and completed at %s"
             .formatted(
                 newest.getMetadata().getName(),
-                newest.progress().revision(),
+                newest.progress().etcdRevision(),
                 newest.progress().completedAt());
     return schedule
         .flatMap(it -> it.next(BackupHistory.timeOf(newest)))

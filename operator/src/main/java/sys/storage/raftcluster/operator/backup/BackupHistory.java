@@ -22,9 +22,10 @@ import sys.storage.raftcluster.operator.workload.BackupPods;
  * earlier RaftCluster of the same name, or of the original of a copy.
  *
  * @param folder where the backups of this cluster ID are, with a trailing slash
+ * @param own the cluster's destination. A backup elsewhere says nothing about it
  * @param all newest first. Of a long history, only those that a question here can concern
  */
-record BackupHistory(String folder, List<RaftBackup> all) {
+record BackupHistory(String folder, DestinationSpec own, List<RaftBackup> all) {
 
   private static final int ID_LENGTH = 8;
 
@@ -36,14 +37,22 @@ record BackupHistory(String folder, List<RaftBackup> all) {
 
   private static final int BATCH = 1_000;
 
+  /** Returns the folder of a cluster's backups, with a trailing slash. */
+  static String folderOf(RaftCluster cluster) {
+    String id = ScheduledBackups.clusterId(cluster);
+    return "%s-%s/"
+        .formatted(
+            cluster.getMetadata().getName(), id.substring(0, Math.min(ID_LENGTH, id.length())));
+  }
+
   static BackupHistory of(RaftCluster cluster, Stream<RaftBackup> backups) {
     String name = cluster.getMetadata().getName();
-    String id = ScheduledBackups.clusterId(cluster);
-    String folder = "%s-%s/".formatted(name, id.substring(0, Math.min(ID_LENGTH, id.length())));
+    var none =
+        new BackupHistory(folderOf(cluster), cluster.getSpec().backup().destination(), List.of());
     return backups
         .filter(it -> Unreadable.why(it).isEmpty() && it.getSpec().cluster().equals(name))
         .gather(Gatherers.windowFixed(BATCH))
-        .reduce(new BackupHistory(folder, List.of()), BackupHistory::with, (a, b) -> a.with(b.all));
+        .reduce(none, BackupHistory::with, (a, b) -> a.with(b.all));
   }
 
   private BackupHistory with(List<RaftBackup> more) {
@@ -54,7 +63,7 @@ record BackupHistory(String folder, List<RaftBackup> all) {
             .sorted(Comparator.comparing(Dated::time).thenComparing(Dated::name).reversed())
             .map(Dated::backup)
             .toList();
-    var whole = new BackupHistory(folder, sorted);
+    var whole = new BackupHistory(folder, own, sorted);
     Set<String> kept =
         Stream.of(
                 sorted.stream(),
@@ -68,7 +77,9 @@ record BackupHistory(String folder, List<RaftBackup> all) {
             .map(it -> it.getMetadata().getName())
             .collect(Collectors.toSet());
     return new BackupHistory(
-        folder, sorted.stream().filter(it -> kept.contains(it.getMetadata().getName())).toList());
+        folder,
+        own,
+        sorted.stream().filter(it -> kept.contains(it.getMetadata().getName())).toList());
   }
 
   /** When the backup succeeded, or else when it began. */
@@ -95,9 +106,14 @@ record BackupHistory(String folder, List<RaftBackup> all) {
         && backup.progress().name().startsWith(folder);
   }
 
-  /** The confirmed backups of this cluster ID, newest first. */
+  boolean isElsewhere(RaftBackup backup) {
+    DestinationSpec place = backup.progress().destination();
+    return place.asked() && !place.isSamePlace(own);
+  }
+
+  /** The confirmed backups of this cluster ID in its own destination, newest first. */
   List<RaftBackup> good() {
-    return all.stream().filter(this::isOurs).filter(it -> !it.progress().unconfirmed()).toList();
+    return in(own).filter(it -> !it.progress().unconfirmed()).toList();
   }
 
   Stream<RaftBackup> unfinished() {

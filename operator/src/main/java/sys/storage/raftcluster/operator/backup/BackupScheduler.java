@@ -126,6 +126,9 @@ record BackupScheduler(
       writes.annotate(cluster, SEEN_TO, now.truncatedTo(ChronoUnit.SECONDS).toString());
       return Optional.empty();
     }
+    if (isFirstDue(cluster, history)) {
+      return create(cluster, seenTo.get());
+    }
     Optional<Instant> latest = schedule.latest(now);
     Optional<Instant> due =
         latest
@@ -165,6 +168,23 @@ record BackupScheduler(
         .map(begun ->
             begun.plus(Collections.max(List.of(FIRST_RETRY, Duration.between(scheduled, begun)))))
         .map(time -> time.truncatedTo(ChronoUnit.MINUTES));
+  }
+
+  /**
+   * Only a RaftBackup gets a drill, so a working archive does not wait for the schedule's first
+   * time.
+   */
+  private static boolean isFirstDue(RaftCluster cluster, BackupHistory history) {
+    Instant created = Instant.parse(cluster.getMetadata().getCreationTimestamp());
+    return ClusterCondition.ARCHIVED
+            .in(cluster)
+            .filter(it -> it.getStatus().equals("True"))
+            .isPresent()
+        && history.all().stream()
+            .allMatch(it ->
+                it.progress().ended()
+                    && !history.isOurs(it)
+                    && BackupHistory.timeOf(it).isBefore(created));
   }
 
   private static boolean didNotStart(RaftBackup backup) {

@@ -43,6 +43,7 @@ import sys.storage.raftcluster.operator.watch.Cached;
 import sys.storage.raftcluster.operator.watch.Informers;
 import sys.storage.raftcluster.operator.watch.Unreadable;
 import sys.storage.raftcluster.operator.watch.Watched;
+import sys.storage.raftcluster.operator.workload.BackupOwner;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 import sys.storage.raftcluster.operator.workload.Ownership;
 import sys.storage.raftcluster.operator.workload.WantedPod;
@@ -240,7 +241,7 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
                 cluster.getSpec().backup().destination())
             .filter(DestinationSpec::asked)
             .findFirst()
-            .map(it -> withKeys(it, cluster))
+            .map(it -> it.orKeysOf(cluster.getSpec().backup().destination()))
             .orElse(DestinationSpec.NONE);
     if (!destination.asked()) {
       return waiting(
@@ -258,13 +259,6 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
     // Record the destination before creating the pod. A later pass that finds the pod may have no
     // other way to learn the destination.
     return before.destination().asked() ? run(backup, cluster, running) : running;
-  }
-
-  /** A RaftBackup that names the cluster's encrypted place, but no key, must not be plain. */
-  private static DestinationSpec withKeys(DestinationSpec named, RaftCluster cluster) {
-    return named.encryption().asked()
-        ? named
-        : named.withKeysOf(cluster.getSpec().backup().destination());
   }
 
   /** Stops the pod, unless it has finished. The deadlines begin again when the wait is over. */
@@ -286,7 +280,7 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
     DestinationSpec destination = running.destination();
     PodOutcome outcome =
         pods.run(
-            new BackupPods(cluster, destination).toMake(backup),
+            new BackupPods(BackupOwner.inherit(client, cluster), destination).toMake(backup),
             PodLimits.BACKUP,
             pod -> BackupPods.isScheduled(backup) ? withRetention(pod, cluster, destination) : pod,
             pod -> writes.annotate(backup, BackupPods.ABANDONED, pod.getMetadata().getUid()));

@@ -7,13 +7,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raftcluster.api.BackupPhase;
-import sys.storage.raftcluster.api.DestinationSpec;
-import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.api.RestoreSpec;
-import sys.storage.raftcluster.operator.watch.ByName;
-import sys.storage.raftcluster.operator.watch.Unreadable;
+import sys.storage.raftcluster.operator.observe.LookupResult;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 import sys.storage.raftcluster.operator.workload.WantedPod;
 
@@ -37,8 +32,6 @@ public final class RestorePodRunner {
     this.clock = clock;
   }
 
-  private record Source(DestinationSpec destination, String name) {}
-
   /**
    * Creates or replaces the restore pod as needed. Idempotent.
    *
@@ -49,16 +42,16 @@ public final class RestorePodRunner {
    */
   public Optional<String> work(
       RaftCluster cluster, MemberId node, UUID clusterId, long operatorEpoch) {
-    RestoreSpec spec = cluster.getSpec().restoreFrom();
-    Optional<Source> source = source(cluster, spec);
-    if (source.isEmpty()) {
-      return Optional.of(
-          "there is no successful RaftBackup %s in namespace %s"
-              .formatted(spec.backup(), cluster.getMetadata().getNamespace()));
+    RestoreSource source;
+    switch (RestoreSource.find(client, cluster)) {
+      case LookupResult.Unreachable<RestoreSource>(String why) -> {
+        return Optional.of(why);
+      }
+      case LookupResult.Value<RestoreSource>(RestoreSource found) -> source = found;
     }
     WantedPod wanted =
-        new BackupPods(cluster, source.get().destination())
-            .toRestore(source.get().name(), node, clusterId, operatorEpoch);
+        new BackupPods(cluster, source.destination())
+            .toRestore(source.name(), node, clusterId, operatorEpoch);
     return switch (pods.run(wanted, PodLimits.RESTORE)) {
       case PodOutcome.Working(var trouble, var _) -> trouble;
       case PodOutcome.Blocked(var _, String why) -> Optional.of(why);
@@ -75,34 +68,5 @@ public final class RestorePodRunner {
         yield Optional.empty();
       }
     };
-  }
-
-  private Optional<Source> source(RaftCluster cluster, RestoreSpec wanted) {
-    if (wanted.backup().isEmpty()) {
-      return Optional.of(new Source(wanted.destination(), wanted.name()));
-    }
-    return ByName.get(
-            client.resources(RaftBackup.class).inNamespace(cluster.getMetadata().getNamespace()),
-            wanted.backup())
-        .filter(backup -> backup.progress().phase() == BackupPhase.SUCCEEDED)
-        .map(backup -> new Source(withLatestKeys(backup, cluster), backup.progress().name()));
-  }
-
-  /** The log after a backup may be encrypted with a later key than the backup itself. */
-  private DestinationSpec withLatestKeys(RaftBackup backup, RaftCluster restored) {
-    DestinationSpec ofOriginal =
-        ByName.get(
-                client
-                    .resources(RaftCluster.class)
-                    .inNamespace(restored.getMetadata().getNamespace()),
-                backup.getSpec().cluster())
-            .filter(it -> Unreadable.why(it).isEmpty())
-            .map(it -> it.getSpec().backup().destination())
-            .orElse(DestinationSpec.NONE);
-    return backup
-        .progress()
-        .destination()
-        .withKeysOf(ofOriginal)
-        .withKeysOf(restored.getSpec().backup().destination());
   }
 }

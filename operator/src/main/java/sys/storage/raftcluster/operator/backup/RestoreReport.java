@@ -14,6 +14,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RestoreSpec;
 import sys.storage.raftcluster.operator.reason.BackupReason;
@@ -114,8 +115,13 @@ record RestoreReport(
     String text =
         "restored "
             + field(result, "backup").orElse(wanted.describe())
-            + field(result, "revision").map(it -> " to revision " + it).orElse("")
-            + field(result, "time").map(it -> ", the state of " + it).orElse("");
+            + field(result, "etcdRevision").map(it -> " to etcd revision " + it).orElse("")
+            + field(result, "time").map(it -> ", the state of " + it).orElse("")
+            + result
+                .path("notes")
+                .valueStream()
+                .map(it -> "; " + it.asText())
+                .collect(Collectors.joining());
     return field(result, "warning")
         .or(() -> doubt(wanted, result))
         .map(warning -> Finding.no(BackupReason.RESTORE_UNCONFIRMED, text + "; " + warning))

@@ -38,6 +38,7 @@ import sys.storage.raftcluster.operator.turns.Lane;
 import sys.storage.raftcluster.operator.turns.Turns;
 import sys.storage.raftcluster.operator.watch.Cached;
 import sys.storage.raftcluster.operator.watch.Unreadable;
+import sys.storage.raftcluster.operator.workload.BackupOwner;
 
 /**
  * The controller for everything about backups that belongs to a RaftCluster: the schedule, the
@@ -69,6 +70,9 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
 
   /** The UIDs of the clusters whose cached copy may lack what this controller has written. */
   private final Set<String> written = ConcurrentHashMap.newKeySet();
+
+  /** The UIDs of the clusters whose claims name no other {@link BackupOwner}. */
+  private final Set<String> ownerChecked = ConcurrentHashMap.newKeySet();
 
   /**
    * What the other controllers watch.
@@ -197,6 +201,22 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
   /** Frees the memory of a cluster that is gone. */
   public void forget(RaftCluster cluster) {
     written.remove(cluster.getMetadata().getUid());
+    ownerChecked.remove(cluster.getMetadata().getUid());
+  }
+
+  /** Records a predecessor's ID, because the claims that name it may all be replaced one day. */
+  private RaftCluster withOwner(RaftCluster cluster) {
+    if (ownerChecked.contains(cluster.getMetadata().getUid())
+        || !cluster.getSpec().backup().destination().asked()) {
+      return cluster;
+    }
+    Optional<String> missing = BackupOwner.missing(client, cluster);
+    if (missing.isEmpty()) {
+      ownerChecked.add(cluster.getMetadata().getUid());
+      return cluster;
+    }
+    writes.annotate(cluster, BackupOwner.ANNOTATION, missing.get());
+    return BackupOwner.inherit(client, cluster);
   }
 
   private Optional<Duration> pass(RaftCluster cluster) {
@@ -245,7 +265,7 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
     return switch (part) {
       case BACKED_UP -> scheduler.work(cluster, history.get());
       case VERIFIED -> drills.work(cluster, history.get());
-      case ARCHIVED -> archive.work(cluster);
+      case ARCHIVED -> archive.work(withOwner(cluster));
       case RESTORED -> restore.work(cluster);
     };
   }

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Collection;
 import sys.storage.raftcluster.api.RaftCluster;
 
-/** Why a RaftCluster is marked as deleted. Disks are deleted only at a user's request. */
+/** Why a RaftCluster is marked as deleted. Its pods stop only at a user's request. */
 public enum DeletionCause {
   /** A user deletes this cluster. */
   USER,

@@ -95,7 +95,16 @@ public record TerminatingNamespaceCleanup(
         client
             .getKubernetesSerialization()
             .asJson(Map.of("metadata", Map.of("finalizers", others)));
-    client.resource(cluster).patch(MERGE, patch);
+    try {
+      client.resource(cluster).patch(MERGE, patch);
+    } catch (KubernetesClientException e) {
+      LOG.warn(
+          "{}/{} may keep its finalizer, and so its namespace: {}",
+          cluster.getMetadata().getNamespace(),
+          cluster.getMetadata().getName(),
+          e.getMessage());
+      return;
+    }
     LOG.info(
         "{}/{} is being deleted with its namespace",
         cluster.getMetadata().getNamespace(),

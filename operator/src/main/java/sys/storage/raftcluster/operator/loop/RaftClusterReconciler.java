@@ -308,8 +308,8 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
   }
 
   /**
-   * Removes the finalizer once the claims have been deleted or kept, as the current spec requires.
-   * This also happens if the cluster is paused.
+   * Removes the finalizer once nothing can take the claims with it. This also happens if the
+   * cluster is paused.
    */
   @Override
   public DeleteControl cleanup(RaftCluster cached, Context<RaftCluster> context)

@@ -45,7 +45,7 @@ public final class PrimarySecret {
               secret.flatMap(it -> text(it, "ca.crt")),
               secret.flatMap(it -> text(it, "tls.crt")),
               secret.flatMap(it -> text(it, "tls.key")),
-              promotion(spec),
+              Optional.of(promotion(spec)),
               kind(spec)));
     } catch (IllegalArgumentException e) {
       // An invalid endpoint can get this far, because the CRD's validation is less strict about
@@ -56,12 +56,12 @@ public final class PrimarySecret {
     }
   }
 
-  /** Returns empty for the default, because earlier releases refuse the field. */
-  private static Optional<PromotionMode> promotion(ReplicaOfSpec spec) {
+  /** The default is sent too, because a member of 0.6.0 takes an absent mode for automatic. */
+  private static PromotionMode promotion(ReplicaOfSpec spec) {
     return switch (spec.promotion()) {
-      case "planned" -> Optional.of(PromotionMode.PLANNED);
-      case "forced" -> Optional.of(PromotionMode.FORCED);
-      default -> Optional.empty();
+      case "automatic" -> PromotionMode.AUTOMATIC;
+      case "forced" -> PromotionMode.FORCED;
+      default -> PromotionMode.PLANNED;
     };
   }
 
@@ -115,7 +115,7 @@ public final class PrimarySecret {
             " ",
             cluster.getStatus() == null ? "" : cluster.getStatus().clusterId(),
             String.join(",", cluster.getSpec().replicaOf().endpoints())
-                + cluster.getSpec().replicaOf().promotion()
+                + promotion(cluster.getSpec().replicaOf())
                 + (cluster.getSpec().replicaOf().namesEtcd() ? " etcd" : ""),
             secret
                 .map(Secret::getMetadata)

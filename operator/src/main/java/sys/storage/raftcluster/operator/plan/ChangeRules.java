@@ -8,7 +8,7 @@ import sys.storage.raftcluster.operator.observe.ObservedPod;
  *
  * <ol>
  *   <li>A member is to be replaced: delete its disk ({@link MemberReplacement}).
- *   <li>Recovery has created a new cluster: delete the former cluster's disks ({@link
+ *   <li>Recovery has created a new cluster: delete the former cluster's claims ({@link
  *       QuorumLossRecovery}).
  *   <li>A member has lost its volume or Kubernetes node: {@link Healing#rescue}.
  *   <li>There are too few or too many members: {@link MembershipChange#next}.

@@ -49,6 +49,11 @@ public final class ClaimMaintenance {
     if (!situation.desired().retainStorage() || claim.lost()) {
       return Optional.of(new Action.DeleteClaim(claim.name(), claim.uid(), why));
     }
+    return release(situation, claim, why);
+  }
+
+  /** Deletes a claim, but keeps its volume. Returns empty if that volume is unknown. */
+  static Optional<Action> release(Situation situation, ObservedClaim claim, String why) {
     return situation
         .seen()
         .topology()

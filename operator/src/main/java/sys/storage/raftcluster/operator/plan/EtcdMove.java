@@ -47,8 +47,7 @@ public final class EtcdMove {
     return status(seen)
         .filter(it -> !(desired.standby() && isPromoting(it)))
         .flatMap(StandbyStatus::copying)
-        .flatMap(Copying::etcd)
-        .flatMap(EtcdSwitch::confirmation)
+        .flatMap(it -> it.takeover().or(() -> it.etcd().flatMap(EtcdSwitch::confirmation)))
         .filter(it -> !it.received())
         .map(StandbyStatus.Confirmation::code)
         .filter(code -> desired.requests().confirm().equals(Optional.of(code)));

@@ -21,9 +21,9 @@ import sys.storage.raftcluster.operator.observe.ObservedVolume;
 import sys.storage.raftcluster.operator.reason.ProgressReason;
 
 /**
- * Gives up the claim of a stranded member, or of a voter that has a better place, if {@code
- * spec.healing} is set. {@link MemberReplacement} and {@link MembershipChange} then treat it like
- * any deleted claim.
+ * Gives up the claim of a member whose volume is lost. With {@code spec.healing}, also that of any
+ * other stranded member, and of a voter that has a better place. {@link MemberReplacement} and
+ * {@link MembershipChange} then treat it like any deleted claim.
  *
  * <p>Each pass decides anew, so a member that returns before its claim is deleted keeps its disk.
  *
@@ -66,7 +66,9 @@ public final class Healing {
 
   /** Decides on a stranded member. */
   public static Decision ofStranded(Situation situation, StrandedMember member) {
-    Optional<Duration> delay = delay(situation);
+    Optional<Duration> delay =
+        delay(situation)
+            .or(() -> Optional.of(REGISTRATION).filter(_ -> isLostForGood(situation, member)));
     if (delay.isEmpty()) {
       return OFF;
     }
@@ -88,6 +90,11 @@ public final class Healing {
     }
     var attempt = new HealingAttempt(member.name() + "@" + member.place(), 1, member.claim().uid());
     return replace(situation, member.claim(), attempt, member.cause());
+  }
+
+  /** Waiting gains nothing then, and the next loss of a Kubernetes node may end the majority. */
+  private static boolean isLostForGood(Situation situation, StrandedMember member) {
+    return member.since().isEmpty() && situation.desired().safetyMode() == SafetyMode.SAFE;
   }
 
   /**
@@ -127,6 +134,30 @@ public final class Healing {
             new Decision.Wait(
                 "healing waits for a better Kubernetes node that has been ready for %d s"
                     .formatted(delay.get().toSeconds())));
+  }
+
+  /** Returns a voter whose pod can go to a better Kubernetes node together with its volume. */
+  public static Optional<String> podToMove(Situation situation) {
+    Spread spread = spread(situation);
+    return spread.nodes().keySet().stream()
+        .filter(voter ->
+            nodesOfVolume(situation, voter)
+                .anyMatch(node -> spread.with(voter, node).crowding() < spread.crowding()))
+        .min(Comparator.comparing(situation.leader().member().name()::equals));
+  }
+
+  /** Returns the Kubernetes nodes that accept a member, and can mount its volume. */
+  public static Stream<KubernetesNode> nodesOfVolume(Situation situation, String member) {
+    Set<String> places =
+        Optional.ofNullable(
+                situation
+                    .seen()
+                    .claims()
+                    .get(situation.desired().names().ordinal(member).orElseThrow()))
+            .flatMap(situation.seen().topology()::volumeOf)
+            .map(ObservedVolume::nodes)
+            .orElse(Set.of());
+    return openNodes(situation).filter(node -> places.contains(node.name()));
   }
 
   private static Decision replace(

@@ -20,9 +20,10 @@ import sys.storage.raftcluster.operator.observe.Observation;
  *       group, a rule that waits lets a later one act.
  * </ol>
  *
- * <p>Four steps can then replace that choice, in this order:
+ * <p>Five steps can then replace that choice, in this order:
  *
  * <ol>
+ *   <li>{@link LastCopyGuard} keeps a volume that a recovery has left behind.
  *   <li>{@link MajorityGuard} turns it into a wait if it would cost the majority.
  *   <li>{@link PodRules#labelWhileIdle} uses a wait for the members to label a pod.
  *   <li>{@link MemoryFit#reported} reports a refused update if nothing else can be done.
@@ -75,6 +76,7 @@ public final class Planner {
   }
 
   private static Action led(Situation situation) {
-    return QuorumRules.led(situation).orElseGet(() -> ChangeRules.next(situation));
+    return LastCopyGuard.check(
+        situation, QuorumRules.led(situation).orElseGet(() -> ChangeRules.next(situation)));
   }
 }

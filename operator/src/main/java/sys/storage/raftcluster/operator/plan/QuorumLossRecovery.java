@@ -31,7 +31,8 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  *   <li>Route clients only to the survivor ({@link FormerMembers}).
  *   <li>Tell the survivor to create the new cluster.
  *   <li>Write the new cluster id into the status.
- *   <li>Once the new cluster has a leader, delete those claims.
+ *   <li>Once the new cluster has a leader, delete those claims, but not their volumes ({@link
+ *       LastCopyGuard}).
  *   <li>Once the new cluster has all its voters, finish the command.
  * </ol>
  *
@@ -146,7 +147,7 @@ public final class QuorumLossRecovery {
                       end(survivor),
                       desired.retainStorage()
                           ? RETAINED
-                          : "the claims of all other members are deleted afterwards"));
+                          : "the other members get new volumes afterwards, and their old ones are kept"));
     }
     Optional<Action> exclusion =
         FormerMembers.exclude(desired, seen, id.name()).or(() -> serviceNotWritten(desired, seen));

@@ -89,7 +89,11 @@ public enum BackupReason implements Reason {
   ARCHIVE_LAGS(
       "ArchiveLags",
       "The archive is more than 30 s behind, or no member that knows its progress answers."
-          + " The message says which writes may be missing.",
+          + " The message gives the last known progress.",
+      ReportedIn.LOG_ARCHIVED),
+  KEY_MISSING(
+      "KeyMissing",
+      "A key has left `key.txt`, although stored backups need it. The archive has begun anew with the present key, but earlier times cannot be restored.",
       ReportedIn.LOG_ARCHIVED),
   ARCHIVE_FAILS(
       "ArchiveFails",
@@ -130,7 +134,7 @@ public enum BackupReason implements Reason {
   RESTORED(
       "Restored",
       "The cluster began with the state that `spec.restoreFrom` asked for. The message"
-          + " gives the backup, the revision and the time.",
+          + " gives the backup, the revision and the time. It also says if the archive reaches further, or if a file was not encrypted.",
       ReportedIn.RESTORED,
       ReportedIn.EVENTS),
   RESTORE_IGNORED(
@@ -141,8 +145,7 @@ public enum BackupReason implements Reason {
       ReportedIn.EVENTS),
   RESTORE_UNCONFIRMED(
       "RestoreUnconfirmed",
-      "The cluster runs, but its state may not be the one that you asked for, for example"
-          + " because the archive ends before `restoreFrom.time`. The message gives what was"
+      "The cluster runs, but its state may not be the one that you asked for, for example because no majority had confirmed the backup. The message gives what was"
           + " reached. Check the data before you send clients to the cluster, and then remove `spec.restoreFrom`.",
       ReportedIn.DEGRADED,
       ReportedIn.RESTORED,

@@ -13,7 +13,7 @@ public enum HealthReason implements Reason {
       "LocalVolumesWithoutHealing",
       "`False`, as a warning: an [upgrade of the node"
           + " pool](../repair/lost-member.md#node-pools-with-local-volumes) can delete all volumes,"
-          + " one after the other. Set `spec.healing`.",
+          + " one after the other. Only a cluster of three or more replaces a lost member.",
       ReportedIn.DEGRADED),
   RESTORATION_FAILS(
       "RestorationFails",
@@ -175,11 +175,6 @@ public enum HealthReason implements Reason {
       "FieldIgnored",
       "A field has no effect: the members' release does not know it, the operator lacks the rights for it, or another writer keeps reverting it. The message says which.",
       ReportedIn.UP_TO_DATE),
-  TOOL_CAN_DELETE_DATA(
-      "ToolCanDeleteData",
-      "[A deployment tool](../operate/gitops.md#keep-the-data) manages a cluster that lacks `retainStorage`.",
-      ReportedIn.STORAGE_RETAINED,
-      ReportedIn.EVENTS),
   LIMITS_TOO_LOW(
       "LimitsTooLow",
       "A member's settings do not fit the real limits of its container, for example because an"
@@ -188,9 +183,7 @@ public enum HealthReason implements Reason {
       ReportedIn.DEGRADED),
   VOLUME_LOST(
       "VolumeLost",
-      "A member's volume was deleted, or was local to a deleted Kubernetes node. [Replace"
-          + " the member](../repair/lost-member.md#replace-a-member), or turn on"
-          + " [healing](../repair/lost-member.md#healing).",
+      "A member's volume was deleted, or was local to a deleted Kubernetes node. The operator [replaces the member](../repair/lost-member.md#healing), and the message says what that waits for.",
       ReportedIn.DEGRADED),
   MEMBER_STRANDED(
       "MemberStranded",

@@ -36,8 +36,6 @@ public enum ReportedIn {
       "This condition says whether the active voters keep a quorum after the loss of any"
           + " one Kubernetes node or zone. It is `Unknown` without a leader, and does not affect"
           + " `Ready`."),
-  STORAGE_RETAINED(
-      "StorageRetained", "This condition exists only as a warning, and is then `False`."),
   VOLUMES_GROWN(
       "VolumesGrown", "This condition exists only while growth is refused, and is then `False`."),
   CLOSED(

@@ -48,7 +48,6 @@ public final class ClusterEvents {
     actionEvent(it).ifPresent(notices::add);
     degradedEvent(it.before(), after).ifPresent(notices::add);
     FaultTolerance.warning(it.before(), after).ifPresent(notices::add);
-    DeletionRisk.warning(it.before(), after).ifPresent(notices::add);
     TlsCondition.event(it.before(), after).ifPresent(notices::add);
     unsafe(it.before(), after).ifPresent(notices::add);
     violations(it.before(), after).forEach(notices::add);

@@ -59,7 +59,6 @@ final class Conditions {
                 .map(trouble -> new Verdict(false, trouble.reason(), trouble.text()))
                 .map(verdict -> condition(it, VOLUMES_GROWN, verdict))
                 .stream(),
-            DeletionRisk.condition(it).stream(),
             StandbyReport.of(it).condition().stream(),
             EtcdSwitchReport.switchable(it).stream(),
             SwitchoverConditions.promoted(it).stream(),

@@ -56,7 +56,7 @@ public final class FaultTolerance {
         it.seen().claims().headMap(replicas).values().stream()
             .flatMap(claim -> it.seen().topology().volumeOf(claim).stream())
             .anyMatch(ObservedVolume::local);
-    if (!local || (it.desired().healAfter().isPresent() && replicas >= 3)) {
+    if (!local || replicas >= 3) {
       return Optional.empty();
     }
     return Optional.of(
@@ -64,8 +64,7 @@ public final class FaultTolerance {
             false,
             HealthReason.LOCAL_VOLUMES_WITHOUT_HEALING,
             "warning: the volumes are local, so an upgrade of the node pool can delete all data,"
-                + " because providers override the disruption budget: set spec.healing"
-                + (replicas < 3 ? ", which needs at least 3 replicas" : "")));
+                + " because providers override the disruption budget: set spec.replicas to at least 3, so that a lost member can be replaced"));
   }
 
   /** Warns when the voters become crowded. */
@@ -143,6 +142,10 @@ public final class FaultTolerance {
             domain.name(),
             String.join(", ", domain.voters()),
             kind,
-            Remedies.replace(it, domain.voters().getLast(), Healing.ofCrowding(situation)));
+            Healing.podToMove(situation)
+                .map("delete the pod %s, whose volume also works in a better place"::formatted)
+                .orElseGet(() ->
+                    Remedies.replace(
+                        it, domain.voters().getLast(), Healing.ofCrowding(situation))));
   }
 }

@@ -15,7 +15,6 @@ import sys.storage.raftcluster.operator.observe.RepairPause;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Authentication;
 import sys.storage.raftcluster.operator.plan.ClaimMaintenance;
-import sys.storage.raftcluster.operator.plan.Healing;
 import sys.storage.raftcluster.operator.plan.HoldReason;
 import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.plan.QuorumLossRecovery;
@@ -266,11 +265,7 @@ final class HealthDiagnosis {
         .map(member ->
             new Trouble(
                 member.since().isEmpty() ? HealthReason.VOLUME_LOST : HealthReason.MEMBER_STRANDED,
-                "%s: %s"
-                    .formatted(
-                        member.cause(),
-                        Remedies.replace(
-                            it, member.name(), Healing.ofStranded(situation, member)))));
+                "%s: %s".formatted(member.cause(), Remedies.ofStranded(it, situation, member))));
   }
 
   private static Optional<Trouble> pods(ReportInputs it) {

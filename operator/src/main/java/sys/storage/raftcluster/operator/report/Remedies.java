@@ -8,12 +8,25 @@ import sys.storage.raftcluster.operator.observe.ObservedTopology;
 import sys.storage.raftcluster.operator.observe.ObservedVolume;
 import sys.storage.raftcluster.operator.observe.PodProblem;
 import sys.storage.raftcluster.operator.plan.Healing;
+import sys.storage.raftcluster.operator.plan.Situation;
+import sys.storage.raftcluster.operator.plan.StrandedMember;
 import sys.storage.raftcluster.operator.workload.Names;
 
 /** Tells the user how a member gets to another place, and what healing does about it. */
 final class Remedies {
 
   private Remedies() {}
+
+  /** A volume that works on another Kubernetes node need not be given up. */
+  static String ofStranded(ReportInputs it, Situation situation, StrandedMember member) {
+    Healing.Decision healing = Healing.ofStranded(situation, member);
+    return healing instanceof Healing.Decision.Wait(String why)
+            && member.since().isPresent()
+            && Healing.nodesOfVolume(situation, member.name()).findAny().isPresent()
+        ? "bring that node back, or make sure that it is off and run kubectl delete node %s, so that the pod starts elsewhere with its volume; %s"
+            .formatted(member.place(), why)
+        : replace(it, member.name(), healing);
+  }
 
   static String replace(ReportInputs it, String member, Healing.Decision healing) {
     Names names = it.desired().names();

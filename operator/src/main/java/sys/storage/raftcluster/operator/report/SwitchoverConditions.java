@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raftcluster.api.Annotations;
 import sys.storage.raftcluster.operator.plan.StandbyTransition;
 import sys.storage.raftcluster.operator.reason.StandbyReason;
 import sys.storage.raftcluster.operator.report.Conditions.Verdict;
@@ -57,10 +58,18 @@ final class SwitchoverConditions {
             new Verdict(
                 false,
                 StandbyReason.PROMOTING,
-                ("the cluster refuses writes, and waits for its primary to hand over: %s. If this"
-                        + " lasts, set spec.replicaOf again, correct the cause or add promotion:"
-                        + " forced, and then remove spec.replicaOf again")
-                    .formatted(copying.message())));
+                "the cluster refuses writes, and waits for its primary to hand over: %s. %s"
+                    .formatted(copying.message(), wayOut(copying))));
+  }
+
+  private static String wayOut(StandbyStatus.Copying copying) {
+    return copying
+        .takeover()
+        .map(it ->
+            "If the primary is lost or stopped, annotate this RaftCluster with %s=%s, which gives up the writes that were not copied"
+                .formatted(Annotations.CONFIRM, it.code()))
+        .orElse(
+            "If this lasts, set spec.replicaOf again, correct the cause or add promotion: forced, and then remove spec.replicaOf again");
   }
 
   private static Verdict promoting(String role) {

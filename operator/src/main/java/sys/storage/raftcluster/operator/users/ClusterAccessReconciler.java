@@ -155,6 +155,13 @@ public final class ClusterAccessReconciler implements Reconciler<RaftCluster> {
       // The cache may not show a user yet that an earlier operator has declared.
       if (!belongsTo(cluster, users.get(namespace, name))
           && !belongsTo(cluster, ByName.get(resources, name))) {
+        // An uninstallation deletes the cluster just before its users, and the cache may lag.
+        if (Optional.ofNullable(client.resource(store.cluster()).get())
+            .filter(it -> !it.isMarkedForDeletion())
+            .isEmpty()) {
+          return;
+        }
+        new KeptPasswords(client, store.cluster()).forget(name);
         store.remove(name, user.getValue());
         LOG.info("{}/{}: removed the user {}, which has no RaftUser", namespace, cluster, name);
       }

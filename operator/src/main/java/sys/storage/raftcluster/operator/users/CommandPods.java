@@ -29,7 +29,7 @@ import sys.storage.raftcluster.operator.workload.WantedPod;
  *
  * <p>The entry {@code plain} reaches the members, and {@code archive} also the archive that {@code
  * store-flags} names. Each has a twin with the suffix {@code -as-member}, for a LimitRange that
- * refuses small requests. Thread-safe.
+ * refuses small requests. The entry {@code restore} is the {@link RestoreManifest}. Thread-safe.
  */
 final class CommandPods {
 
@@ -96,10 +96,13 @@ final class CommandPods {
 
   /** An entry that does not apply is empty, because a missing one would not count as a change. */
   static Map<String, String> entries(RaftCluster cluster) {
-    var entries = new TreeMap<>(Map.of("archive", "", "archive-as-member", "", "store-flags", ""));
+    var entries =
+        new TreeMap<>(
+            Map.of("archive", "", "archive-as-member", "", "store-flags", "", "restore", ""));
     add(entries, "plain", new BackupPods(cluster, DestinationSpec.NONE));
     BackupSpec backup = cluster.getSpec().backup();
-    if (backup.archive()) {
+    if (backup.destination().asked()) {
+      entries.put("restore", RestoreManifest.of(cluster));
       var pods = new BackupPods(cluster, backup.destination());
       add(entries, "archive", pods);
       entries.put("store-flags", String.join("\n", pods.storeFlags()) + "\n");

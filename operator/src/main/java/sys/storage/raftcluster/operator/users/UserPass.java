@@ -13,6 +13,7 @@ import sys.storage.raftcluster.operator.login.LoginEntries;
 import sys.storage.raftcluster.operator.reason.UserReason;
 import sys.storage.raftcluster.operator.report.SpecState;
 import sys.storage.raftcluster.operator.watch.ByName;
+import sys.storage.raftcluster.operator.workload.Drift;
 
 /**
  * Brings one user and its Secret up to date: it observes, lets {@link UserPlanner} decide, and
@@ -23,6 +24,7 @@ final class UserPass {
   private final RaftUser user;
   private final UserStore store;
   private final UserSecret secret;
+  private final KeptPasswords kept;
 
   /** What the status is derived from. The Secret's name is empty if the user has none. */
   record Result(SpecState state, String secretName, List<QuotaStatus> quotas) {}
@@ -32,15 +34,26 @@ final class UserPass {
     this.user = user;
     this.store = store;
     this.secret = new UserSecret(user);
+    this.kept = new KeptPasswords(client, store.cluster());
   }
 
   Result run(UserStores stores, DrawnPasswords passwords, Instant now) {
     ObservedUser seen = observe(stores);
-    String drawn = passwords.take(user);
+    String drawn = inherited(seen).orElseGet(() -> passwords.take(user));
     UserPlanner.Plan plan = new UserPlanner(seen).plan(drawn, now);
     // A password that is in the Secret has been handed out, and must end with that Secret.
     boolean handedOut = plan.oldPassword().filter(it -> it.text().equals(drawn)).isPresent();
     return act(plan, handedOut ? () -> {} : () -> passwords.keep(user, drawn, now));
+  }
+
+  private Optional<String> inherited(ObservedUser seen) {
+    var ignored = new ArrayList<Obstacle>(); // The write of the Secret meets them again.
+    return seen.own()
+        .orAddTo(ignored)
+        .filter(Optional::isEmpty)
+        .flatMap(
+            _ -> Attempt.of(() -> kept.inherited(user.getMetadata().getName())).orAddTo(ignored))
+        .flatMap(it -> it);
   }
 
   /** Only the user's Secrets come from the API server, because Secrets are not watched. */
@@ -71,7 +84,14 @@ final class UserPass {
                   store,
                   plan.oldPassword(),
                   plan.interimCertificate().filter(_ -> !isNameTaken(obstacles.getLast())));
-      written = Attempt.of(() -> write(wanted, plan.own())).orAddTo(obstacles).isPresent();
+      written =
+          Attempt.of(() ->
+                  write(
+                      wanted,
+                      plan.own(),
+                      declared.isPresent() ? plan.password() : plan.oldPassword()))
+              .orAddTo(obstacles)
+              .isPresent();
     }
     if (!written || declared.isEmpty()) {
       unwritten.run();
@@ -106,7 +126,12 @@ final class UserPass {
     }
   }
 
-  private Secret write(Secret wanted, Optional<Secret> found) {
+  private Secret write(Secret wanted, Optional<Secret> found, Optional<Password> password) {
+    if (found.isEmpty() || Drift.between(wanted, found.get()).isPresent()) {
+      password
+          .filter(it -> !it.given())
+          .ifPresent(it -> kept.keep(user.getMetadata().getName(), it.text()));
+    }
     OwnedObjects.keep(client, wanted, found);
     return wanted;
   }

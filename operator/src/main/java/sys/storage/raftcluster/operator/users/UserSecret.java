@@ -14,6 +14,7 @@ import sys.storage.raftcluster.api.RaftUser;
 import sys.storage.raftcluster.operator.login.LoginEntries;
 import sys.storage.raftcluster.operator.observe.ClientEndpoint;
 import sys.storage.raftcluster.operator.tls.MemberKeyMaterial;
+import sys.storage.raftcluster.operator.workload.ClaimOwner;
 import sys.storage.raftcluster.operator.workload.Digest;
 
 /** The Secret from which an application takes everything that it needs to connect. */
@@ -58,15 +59,17 @@ record UserSecret(RaftUser user) {
                 certificate)
             .data();
     return new SecretBuilder()
-        .withMetadata(metadata(texts.keySet(), password.filter(Password::given).isPresent()))
+        .withMetadata(metadata(store, texts.keySet(), password.filter(Password::given).isPresent()))
         .withType("Opaque")
         .withData(texts)
         .build();
   }
 
-  private ObjectMeta metadata(Set<String> keys, boolean givenPassword) {
+  private ObjectMeta metadata(UserStore store, Set<String> keys, boolean givenPassword) {
     var annotations = new TreeMap<>(user.getSpec().secretAnnotations());
     annotations.compute(GIVEN_PASSWORD, (_, _) -> givenPassword ? "true" : null);
+    // A new RaftCluster makes the Secret differ, so that KeptPasswords records it again.
+    annotations.put(ClaimOwner.MARK, store.cluster().getMetadata().getUid());
     // The digest makes the Secret differ when an entry or an annotation must go.
     annotations.put("storage.sys/entries", Digest.of(keys + " " + annotations.keySet()));
     return new ObjectMetaBuilder()

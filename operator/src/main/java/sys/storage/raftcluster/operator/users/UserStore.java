@@ -56,11 +56,16 @@ record UserStore(RaftCluster cluster, Observation seen, AdminClients nodes, Oper
     return declared;
   }
 
-  /** Returns the owners of the users that this cluster's RaftUsers have declared, by name. */
+  /**
+   * Returns the owners of the declared users that need a RaftUser here, by name. A restored cluster
+   * must not accept the original's logins, whereas a promoted standby takes over its applications.
+   */
   Map<String, String> ownUsers() throws Obstacle {
     NodeStatus leader = leader();
     var owners = new TreeMap<>(require(at(leader).declaredUsers()).owners());
-    owners.values().removeIf(owner -> !owner.startsWith(ownerPrefix(leader)));
+    if (promotions(leader) > 0 && !cluster.getSpec().restoreFrom().asked()) {
+      owners.values().removeIf(owner -> !owner.startsWith(ownerPrefix(leader)));
+    }
     return owners;
   }
 
@@ -86,16 +91,18 @@ record UserStore(RaftCluster cluster, Observation seen, AdminClients nodes, Oper
     return all;
   }
 
-  /**
-   * The users in a copy of another cluster must stay although they have no RaftUser here. The name
-   * tells a restored copy from the original. A standby at another site can have the same name, but
-   * its promotion raises the epoch, which is 0 or 1 until the first promotion.
-   */
+  /** The epoch is 0 or 1 until the first promotion. */
+  private static long promotions(NodeStatus leader) {
+    return Math.max(0, leader.standby().map(StandbyStatus::epoch).orElse(0L) - 1);
+  }
+
+  /** A standby at another site can have its primary's name, but not its number of promotions. */
   private String ownerPrefix(NodeStatus leader) {
-    long promotions = Math.max(0, leader.standby().map(StandbyStatus::epoch).orElse(0L) - 1);
     return "%s/%s/%d/"
         .formatted(
-            cluster.getMetadata().getNamespace(), cluster.getMetadata().getName(), promotions);
+            cluster.getMetadata().getNamespace(),
+            cluster.getMetadata().getName(),
+            promotions(leader));
   }
 
   /**

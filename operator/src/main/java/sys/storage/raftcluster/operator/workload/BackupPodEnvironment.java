@@ -19,6 +19,7 @@ final class BackupPodEnvironment {
   static final String KEEP = "RAFT_BACKUP_KEEP";
   static final String CHECK = "RAFT_BACKUP_CHECK";
   static final String ARCHIVER = "RAFT_ARCHIVER_ID";
+  static final String LINGER = "RAFT_ARCHIVE_LINGER_SECONDS";
   static final String KEEP_LAST = "RAFT_KEEP_LAST";
   static final String KEEP_DAYS = "RAFT_KEEP_DAYS";
   static final String INTERVAL = "RAFT_BACKUP_INTERVAL_HOURS";
@@ -33,6 +34,7 @@ final class BackupPodEnvironment {
           KEEP,
           CHECK,
           ARCHIVER,
+          LINGER,
           KEEP_LAST,
           KEEP_DAYS,
           INTERVAL,

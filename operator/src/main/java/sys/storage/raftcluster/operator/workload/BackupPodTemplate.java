@@ -31,6 +31,10 @@ record BackupPodTemplate(RaftCluster cluster, DestinationSpec destination) {
   static final String STORE_DIRECTORY = "/backups";
   static final String TEMPORARY_DIRECTORY = "/tmp";
 
+  /** How long the archive goes on when its pod is deleted, so that it outlasts stopping members. */
+  static final long LINGER_SECONDS = 8;
+
+  private static final long GRACE_SECONDS = 5;
   private static final String ADMIN_DIRECTORY = "/etc/raft-node/admin";
   private static final String AUTHORITIES_DIRECTORY = "/etc/raft-node/bucket";
   private static final String AUTHORITIES = "ca.crt";
@@ -104,7 +108,7 @@ record BackupPodTemplate(RaftCluster cluster, DestinationSpec destination) {
         new PodSpecBuilder()
             .withAutomountServiceAccountToken(false)
             .withEnableServiceLinks(false)
-            .withTerminationGracePeriodSeconds(5L)
+            .withTerminationGracePeriodSeconds(GRACE_SECONDS)
             .withSecurityContext(PodTemplates.podSecurity(spec))
             .withImagePullSecrets(spec.imagePullSecrets())
             .withTolerations(spec.tolerations());
@@ -123,6 +127,9 @@ record BackupPodTemplate(RaftCluster cluster, DestinationSpec destination) {
     PodSpecBuilder pod = besideMembers(spec).withRestartPolicy(restartPolicy);
     if (!destination.s3().serviceAccountName().isEmpty()) {
       pod.withServiceAccountName(destination.s3().serviceAccountName());
+    }
+    if (task.settings.containsKey(BackupPodEnvironment.LINGER)) {
+      pod.withTerminationGracePeriodSeconds(LINGER_SECONDS + GRACE_SECONDS);
     }
     var container = new ContainerBuilder();
     var settings = new TreeMap<>(task.settings);

@@ -129,6 +129,7 @@ public final class BackupPods {
     Map<String, String> settings = asOwner();
     settings.put(BackupPodEnvironment.KEEP_LAST, Integer.toString(backup.retention().keepLast()));
     settings.put(BackupPodEnvironment.KEEP_DAYS, Integer.toString(backup.retention().keepDays()));
+    settings.put(BackupPodEnvironment.LINGER, Long.toString(BackupPodTemplate.LINGER_SECONDS));
     // Old log files can go only when a newer backup exists.
     if (backup.schedule().isEmpty() && !backup.retention().equals(RetentionSpec.FOR_EVER)) {
       settings.put(BackupPodEnvironment.INTERVAL, "24");
@@ -156,13 +157,17 @@ public final class BackupPods {
     words.add("--incarnation=" + node.incarnation());
     words.add("--cluster-id=" + clusterId);
     RestoreSpec wanted = cluster.getSpec().restoreFrom();
-    if (wanted.namesMoment()) {
+    if (wanted.replaysLog()) {
       words.add(WORK_DIRECTORY);
+    }
+    if (wanted.namesMoment()) {
       words.add(
-          wanted.time().isEmpty() ? "--revision=" + wanted.revision() : "--time=" + wanted.time());
+          wanted.time().isEmpty()
+              ? "--etcd-revision=" + wanted.etcdRevision()
+              : "--time=" + wanted.time());
     }
     BackupPodNeeds needs =
-        wanted.namesMoment()
+        wanted.replaysLog()
             ? BackupPodNeeds.ofTrialMember(cluster.getSpec(), /* callsMembers= */ true)
             : carrier();
     // The epoch is not in the digest, so that a new operator keeps its predecessor's pod.
@@ -210,7 +215,9 @@ public final class BackupPods {
     container.getVolumeMounts().stream()
         .filter(it -> it.getMountPath().equals(BackupPodTemplate.STORE_DIRECTORY))
         .forEach(it -> it.setReadOnly(true));
-    if (destination.onVolume()) {
+    if (destination.onVolume()
+        && cluster.getSpec().backup().archive()
+        && cluster.getSpec().replicas() > 0) {
       pod.getSpec().setAffinity(besideArchiver(pod.getSpec().getAffinity()));
     }
     return wanted;
@@ -278,7 +285,7 @@ public final class BackupPods {
 
   /** A copy of a cluster has the same cluster ID, but must not delete the original's files. */
   private Map<String, String> asOwner() {
-    return new TreeMap<>(Map.of(BackupPodEnvironment.OWNER, cluster.getMetadata().getUid()));
+    return new TreeMap<>(Map.of(BackupPodEnvironment.OWNER, BackupOwner.of(cluster)));
   }
 
   private List<String> members(int count) {

@@ -72,6 +72,7 @@ final class ClaimMetadata {
     // A claim with a manifest of its own keeps its values, or that manifest would conflict.
     NO_PRUNING.forEach(patch.annotations()::putIfAbsent);
     patch.annotations().put(ClaimOwner.MARK, cluster.getMetadata().getUid());
+    patch.annotations().put(BackupOwner.ANNOTATION, BackupOwner.forClaim(cluster, claim));
     return patch;
   }
 }

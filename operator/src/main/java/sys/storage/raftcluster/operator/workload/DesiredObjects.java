@@ -110,11 +110,9 @@ public final class DesiredObjects {
     return annotated(plain(name));
   }
 
-  /** Returns a Secret that stays whenever the claims do, because the data's clients rely on it. */
+  /** Returns a Secret that stays with the claims, because the data's clients rely on it. */
   public Secret secretOfData(String name) {
-    if (!cluster.getSpec().retainStorage()) {
-      return secret(name);
-    }
+
     Secret secret = plain(name);
     secret.getMetadata().setOwnerReferences(List.of());
     annotated(secret).getMetadata().getAnnotations().putAll(ClaimMetadata.NO_PRUNING);
@@ -163,7 +161,12 @@ public final class DesiredObjects {
         // Peers must be able to resolve a learner or a starting member, which is not ready.
         .withPublishNotReadyAddresses(true)
         .withSessionAffinity("None")
-        .withPorts(port("peer", Ports.PEER), port("admin", Ports.ADMIN))
+        // A mesh carries only the declared ports of a headless Service.
+        .withPorts(
+            port("peer", Ports.PEER),
+            port("admin", Ports.ADMIN),
+            port("client", Ports.CLIENT),
+            etcdPort())
         .endSpec()
         .build();
   }
@@ -176,6 +179,9 @@ public final class DesiredObjects {
     Service service = serviceForClients(names.clientService(), Labels.voters(cluster));
     service.getSpec().setType(cluster.getSpec().clientService().type().text());
     service.getMetadata().setAnnotations(cluster.getSpec().clientService().annotations());
+    if (cluster.getSpec().clientService().behindGateway()) {
+      service.getSpec().getPorts().forEach(port -> port.setAppProtocol(null));
+    }
     if (cluster.getSpec().clientService().type() == ServiceType.LOAD_BALANCER) {
       // A second address family could change or break the provider's load balancer.
       service.getSpec().setIpFamilyPolicy(null);

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,8 +32,7 @@ final class JvmMemoryBudget {
   private static final long MEBI = 1 << 20;
 
   /** The sizes with a unit that {@code bin/raft-node} accepts, but the JVM does not. */
-  private static final Pattern OTHER_SPELLING =
-      Pattern.compile("(?!\\d+[kmgt]$)(\\d+(?:\\.\\d+)?) ?([kmgt])i?b?");
+  private static final Pattern OTHER_SPELLING = Pattern.compile("(\\d+(?:\\.\\d+)?) ?([kmgt])i?b?");
 
   private JvmMemoryBudget() {}
 
@@ -72,12 +72,8 @@ final class JvmMemoryBudget {
    */
   static List<EnvVar> jvmOptions(List<EnvVar> environment) {
     var options = new StringBuilder("@/app/jvm.options");
-    if (isSet(environment, HEAP)) {
-      options.append(" -Xmx").append(size(environment, HEAP));
-    }
-    if (isSet(environment, DATA)) {
-      options.append(" -XX:MaxDirectMemorySize=").append(size(environment, DATA));
-    }
+    size(environment, HEAP).ifPresent(it -> options.append(" -Xmx").append(it));
+    size(environment, DATA).ifPresent(it -> options.append(" -XX:MaxDirectMemorySize=").append(it));
     var added = new ArrayList<EnvVar>();
     if (isSet(environment, HEAP) || isSet(environment, DATA)) {
       add(added, environment, JVM, options.toString());
@@ -85,20 +81,28 @@ final class JvmMemoryBudget {
     return added;
   }
 
-  /** Refers to the variable, unless the JVM cannot read its value, such as {@code 2Gi}. */
-  private static String size(List<EnvVar> environment, String name) {
+  /**
+   * Returns the size for the JVM, or empty if only the member can read it, as one from a ConfigMap.
+   * The member then starts a second JVM with that size.
+   */
+  private static Optional<String> size(List<EnvVar> environment, String name) {
     return environment.stream()
         .filter(variable -> variable.getName().equals(name))
         .findFirst()
         .map(EnvVar::getValue)
-        .map(value -> OTHER_SPELLING.matcher(value.toLowerCase(Locale.ROOT)))
+        .map(value -> value.toLowerCase(Locale.ROOT))
+        .flatMap(value ->
+            value.matches("\\d+[kmgt]?") ? Optional.of("$(" + name + ")") : converted(value));
+  }
+
+  private static Optional<String> converted(String value) {
+    return Optional.of(OTHER_SPELLING.matcher(value))
         .filter(Matcher::matches)
         .map(size ->
             Math.round(
                     Double.parseDouble(size.group(1))
                         * Math.pow(1024, "kmgt".indexOf(size.group(2))))
-                + "k")
-        .orElse("$(" + name + ")");
+                + "k");
   }
 
   private static void add(List<EnvVar> to, List<EnvVar> users, String name, String value) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import sys.storage.harness.model.Specs;
 import sys.storage.raftcluster.api.BackupPhase;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftCluster;
@@ -75,6 +76,7 @@ class WatchedBackupsTest {
   void aLongHistoryKeepsItsNewestAndItsOldestGoodBackup() {
     var cluster = new RaftCluster();
     cluster.getMetadata().setName("demo");
+    cluster.setSpec(Specs.replicas(1));
 
     BackupHistory history =
         BackupHistory.of(

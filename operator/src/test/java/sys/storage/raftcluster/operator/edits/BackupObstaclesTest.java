@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -274,8 +275,8 @@ class BackupObstaclesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        ", \"backup\": \"b\", \"revision\": 9, \"time\": \"T\" | True Restored: restored b to revision 9, the state of T",
-        ", \"revision\": 9, \"warning\": \"it ends early\" | False RestoreUnconfirmed: restored RaftBackup first to revision 9; it ends early",
+        ", \"backup\": \"b\", \"revision\": 9, \"etcdRevision\": 10, \"time\": \"T\" | True Restored: restored b to etcd revision 10, the state of T",
+        ", \"revision\": 9, \"etcdRevision\": 10, \"warning\": \"it ends early\" | False RestoreUnconfirmed: restored RaftBackup first to etcd revision 10; it ends early",
         ", \"release\": \"earlier\" | False RestoreUnconfirmed: restored RaftBackup first; the restore pod did not report"
       })
   void aRestoreSaysWhatItHasReached(String result, String expected) {
@@ -315,6 +316,71 @@ class BackupObstaclesTest {
     world.patch("restoreFrom: null");
     world.steps(1);
     assertThat(world.condition("Restored")).doesNotContain("False");
+  }
+
+  private String restoreWith(String restoreFrom) {
+    world.patch("restoreFrom: " + restoreFrom);
+    var member = new Member("demo-0", world.clusterId()).id();
+    return new RestorePodRunner(world.client, world::now)
+        .work(world.typedCluster(), member, world.clusterId(), 1)
+        .orElseGet(() -> pod("demo-restore").at("/spec/containers/0/args").toString());
+  }
+
+  @Test
+  void theFormerFieldForARevisionIsRefused() {
+    assertThat(restoreWith("{backup: first, revision: 435}")).contains("etcdRevision: 436");
+    assertThat(world.store.find(PODS, "demo-restore")).isEmpty();
+  }
+
+  private void backUpElsewhere() {
+    world.store.create(
+        BackupStore.BACKUPS,
+        BackupStore.yaml(
+            "{metadata: {name: other}, spec: {cluster: demo, destination: {s3: {bucket: elsewhere, credentialsSecret: %s}}}}"
+                .formatted(world.validSecret)));
+    world.steps(10);
+    assertThat(
+            world
+                .store
+                .find(BackupStore.BACKUPS, "other")
+                .orElseThrow()
+                .at("/status/phase")
+                .asText())
+        .isEqualTo("Succeeded");
+  }
+
+  @Test
+  void aBackupElsewhereIsEncryptedAndDoesNotVouchForTheDestination() {
+    world.patch("backup: {destination: {encryption: {keySecret: key}}}");
+    backUpElsewhere();
+    assertThat(
+            world
+                .store
+                .find(BackupStore.BACKUPS, "other")
+                .orElseThrow()
+                .at("/status/destination/encryption/keySecret")
+                .asText())
+        .isEqualTo("key");
+    assertThat(world.condition("BackedUp") + world.condition("BackupVerified"))
+        .doesNotContain("other");
+  }
+
+  @Test
+  void theLogIsSoughtWhereTheClusterArchivesIt() {
+    backUpElsewhere();
+    assertThat(restoreWith("{backup: other, etcdRevision: 436}"))
+        .contains("--etcd-revision=436", "--backup=" + world.folder())
+        .doesNotContain("elsewhere", "other");
+  }
+
+  @Test
+  void aDroppedKeyShowsInTheStatus() {
+    world.missingKey = Optional.of("age1qqqqqqqq");
+    world.steps(3);
+    assertThat(world.condition("LogArchived"))
+        .startsWith("False KeyMissing")
+        .contains("age1qqqqqqqq");
+    world.missingKey = Optional.empty();
   }
 
   @Test

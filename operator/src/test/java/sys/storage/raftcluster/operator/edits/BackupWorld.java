@@ -55,6 +55,7 @@ final class BackupWorld {
       new ConfigurationView(1, true, List.of(), List.of(), List.of(), List.of());
 
   final BackupStore store = new BackupStore();
+  Optional<String> missingKey = Optional.empty();
   final Set<BackupObstacle> obstacles = EnumSet.noneOf(BackupObstacle.class);
   final List<ClusterEvent> events = new ArrayList<>();
   final RecordedGauges figures = new RecordedGauges();
@@ -378,7 +379,8 @@ final class BackupWorld {
                     new NodeStatus.Archive(
                         it.archiver(),
                         it.until().toString(),
-                        Duration.between(it.until(), now).toMillis())))
+                        Duration.between(it.until(), now).toMillis(),
+                        missingKey)))
             .orElse(member));
   }
 

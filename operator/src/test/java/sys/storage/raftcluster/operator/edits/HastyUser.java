@@ -31,7 +31,12 @@ public final class HastyUser {
     ObjectNode resource =
         Json.object().put("apiVersion", "storage.sys/v1").put("kind", "RaftCluster");
     resource.putObject("metadata").put("name", "demo").put("namespace", "default");
-    ObjectNode spec = resource.putObject("spec").put("replicas", 3).put("image", Machine.IMAGE);
+    ObjectNode spec =
+        resource
+            .putObject("spec")
+            .put("access", "open")
+            .put("replicas", 3)
+            .put("image", Machine.IMAGE);
     spec.putObject("reconfig").put("rateLimit", "1000/s").put("cooldownSeconds", 0);
     spec.setAll((ObjectNode) Json.parse(fields));
     cluster.api.create(cluster.clusters, "default", resource, USER);

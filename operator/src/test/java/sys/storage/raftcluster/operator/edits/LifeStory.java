@@ -101,12 +101,7 @@ public final class LifeStory {
     }
   }
 
-  /** Nothing of the operator happens between the wish to keep the disks and the deletion. */
   private void delete(String propagation) {
-    boolean already = Meta.isDeleting(cluster.resource().orElseThrow());
-    if (!already && !propagation.equals("Orphan")) {
-      specify(spec -> spec.put("retainStorage", true));
-    }
     told.add("the cluster is deleted, " + propagation);
     cluster.api.delete(
         cluster.clusters,

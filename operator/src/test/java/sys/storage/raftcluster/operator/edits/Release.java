@@ -28,7 +28,11 @@ public final class Release {
         Json.object().put("apiVersion", "storage.sys/v1").put("kind", "RaftCluster");
     resource.putObject("metadata").put("name", "demo").put("namespace", "default");
     ObjectNode spec =
-        resource.putObject("spec").put("replicas", replicas).put("image", Machine.IMAGE);
+        resource
+            .putObject("spec")
+            .put("access", "open")
+            .put("replicas", replicas)
+            .put("image", Machine.IMAGE);
     spec.putObject("reconfig").put("rateLimit", "1000/s").put("cooldownSeconds", 0);
     cluster.api.create(cluster.clusters, "default", resource, TOOL);
     cluster.alignClock();

@@ -50,6 +50,7 @@ public final class Story {
     ObjectNode spec =
         resource
             .putObject("spec")
+            .put("access", "open")
             .put("replicas", replicas)
             .put("image", Machine.IMAGE)
             .put("storageSize", "1Gi");

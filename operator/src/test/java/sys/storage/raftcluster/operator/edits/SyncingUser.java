@@ -55,7 +55,12 @@ public final class SyncingUser {
    * @param fields as JSON with single quotes
    */
   public SyncingUser specifies(String fields) {
-    ObjectNode spec = manifest.putObject("spec").put("replicas", 3).put("image", Machine.IMAGE);
+    ObjectNode spec =
+        manifest
+            .putObject("spec")
+            .put("access", "open")
+            .put("replicas", 3)
+            .put("image", Machine.IMAGE);
     spec.putObject("reconfig").put("rateLimit", "1000/s").put("cooldownSeconds", 0);
     spec.setAll((ObjectNode) Json.parse(fields.replace('\'', '"')));
     sync();

@@ -31,6 +31,7 @@ public final class UpdateStory {
         kind: RaftCluster
         metadata: {name: demo, namespace: default}
         spec:
+          access: open
           replicas: %d
           image: %s
           resources: {limits: {memory: 1Gi}}

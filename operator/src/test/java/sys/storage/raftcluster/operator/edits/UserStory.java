@@ -258,7 +258,7 @@ public final class UserStory implements AutoCloseable {
     apply(
         "RaftCluster",
         "demo",
-        "{replicas: %d, retainStorage: true, image: '%s', reconfig: {rateLimit: 1000/s, cooldownSeconds: 0}, tls: {selfSigned: true, clientCertificates: %s}}"
+        "{replicas: %d, image: '%s', reconfig: {rateLimit: 1000/s, cooldownSeconds: 0}, tls: {selfSigned: true, clientCertificates: %s}}"
             .formatted(replicas, Machine.IMAGE, certificates));
     cluster.alignClock();
   }
@@ -320,7 +320,6 @@ public final class UserStory implements AutoCloseable {
     }
     assertThat(data.accounts().users())
         .as("the users that nobody has edited")
-        .containsKey("inherited")
         .containsAllEntriesOf(untouched);
     assertThat(secret("taken-raft-user").require().getData())
         .isEqualTo(Map.of("password", SecretTexts.encode("theirs")));
@@ -336,7 +335,7 @@ public final class UserStory implements AutoCloseable {
     long index = data.state.appliedIndex();
     pass();
     assertThat(data.state.appliedIndex()).as("an idle pass writes nothing").isEqualTo(index);
-    var names = new TreeSet<>(List.of(Accounts.ROOT, UserData.FOREIGN, "inherited"));
+    var names = new TreeSet<>(List.of(Accounts.ROOT, UserData.FOREIGN));
     users().forEach(it -> names.add(it.getMetadata().getName()));
     assertThat(data.accounts().users().keySet()).isEqualTo(names);
     assertThat(data.state.quotas().limits())

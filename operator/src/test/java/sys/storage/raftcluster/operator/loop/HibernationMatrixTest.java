@@ -105,7 +105,7 @@ class HibernationMatrixTest {
     assertThat(world.status().conditions())
         .filteredOn(condition -> !condition.getStatus().equals("False"))
         .extracting(Condition::getType)
-        .containsOnly("SafetyMode", "UpToDate");
+        .containsOnly("SafetyMode", "Closed", "UpToDate");
     assertThat(world.status().readyReplicas()).isZero();
     assertThat(world.status().leader()).isEmpty();
     world.specify(Specs.replicas(3));

@@ -2,6 +2,7 @@ package sys.storage.raftcluster.operator.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -39,6 +40,18 @@ class PlannerModelTest {
   @Test
   void theRulesHoldWhileNodesAndZonesFail() {
     SEARCH.play(random -> Optional.of(Layout.any(random)), Incidents::anyWithMoves);
+  }
+
+  @Test
+  void eachNodeIsReplacedInTurnUnderAMinimalSpec() {
+    var incidents = new ArrayList<Incident>();
+    for (int node = 0; node < 3; node++) {
+      incidents.addAll(List.of(new Incident.ReplaceNode(0), new Incident.Passes(30)));
+    }
+    Sequence sequence = Sequence.minimalOn(new Layout(3, 0, Layout.Volumes.LOCAL, true));
+    List<String> before = sequence.world().disks();
+    sequence.play(incidents);
+    assertThat(sequence.world().disks()).doesNotContainAnyElementsOf(before);
   }
 
   @Test

@@ -26,7 +26,7 @@ class RecoveryMatrixTest {
 
   /** demo-0 and demo-2 do not come back. */
   private static Run oneIsLeft() {
-    Run run = new Run(new World(Specs.replicas(3))).untilSettled(LIMIT);
+    Run run = new Run(new World(Specs.replicas(3)).showNodes()).untilSettled(LIMIT);
     run.world.cannotRun(0, "its disk is broken");
     run.world.cannotRun(2, "its disk is broken");
     run.pass();

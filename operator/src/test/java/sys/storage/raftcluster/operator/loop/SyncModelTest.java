@@ -43,7 +43,7 @@ class SyncModelTest {
 
   @Test
   void aRecoveryWithoutItsRequestWaitsForTheRestartingSurvivor() {
-    Run run = new Run(new World(Specs.replicas(3))).untilSettled(LIMIT);
+    Run run = new Run(new World(Specs.replicas(3)).showNodes()).untilSettled(LIMIT);
     String former = run.world.status().clusterId();
     run.world.crash(0);
     run.world.crash(2);

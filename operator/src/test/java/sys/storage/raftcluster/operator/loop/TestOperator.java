@@ -49,7 +49,7 @@ public final class TestOperator {
     Turns turns = turns();
     return new RaftClusterReconciler(
         reconciliation,
-        new ClusterFinalizer(writes, clock),
+        new ClusterFinalizer(writes),
         memory,
         turns,
         new OperatorMetrics(turns, (_, _) -> true),

@@ -339,6 +339,11 @@ final class ModelNode implements AdminApi, StandbyApi {
     return changeRole(request.operatorEpoch(), () -> world.standby.promote(request));
   }
 
+  @Override
+  public Answer<AdminResult.Standby> confirm(AdminRequest.Confirm request) {
+    return changeRole(request.operatorEpoch(), () -> world.standby.confirm(request));
+  }
+
   private <T> Answer<T> changeRole(long epoch, Supplier<Answer<T>> change) {
     if (notLeading()) {
       return refused(Problem.NOT_LEADER);

@@ -135,6 +135,9 @@ public final class ModelWrites implements KubernetesWrites {
     world.rules.claimsGoByUid(name, uid);
     if (!retainedVolumes.contains(FakeClaim.volume(uid))) {
       world.rules.retainedClaimsStay(name);
+      world.claims.values().stream()
+          .filter(claim -> claim.uid.equals(uid))
+          .forEach(world.rules::lastCopiesStay);
     }
     count++;
     for (FakeClaim claim : world.claims.values()) {

@@ -282,6 +282,20 @@ final class SafetyRules {
     }
   }
 
+  /**
+   * A member that a recovery has left behind may have acknowledged writes that the survivor lacks.
+   */
+  void lastCopiesStay(FakeClaim claim) {
+    if (world.raft.isForeign(claim.member)
+        && !claim.destroyed
+        && !claim.terminating
+        && !unforeseen.contains(claim.member)
+        && !isOfThePast()) {
+      throw new Broken(
+          "LastCopiesStay", "the volume of the former member " + claim.member + " is deleted");
+    }
+  }
+
   void membersKeepTheirClaims(FakeClaim claim) {
     if (isOfThePast()) {
       world.met(Rare.LATE_DELETION);
@@ -296,7 +310,7 @@ final class SafetyRules {
       }
       Acting healer =
           acting
-              .filter(operator -> operator.spec.healing().asked())
+              .filter(operator -> operator.spec.healing().asked() || claim.destroyed)
               .orElseThrow(() ->
                   new Broken(
                       "MembersKeepTheirClaims", "the claim of " + claim.member + " is deleted"));

@@ -33,11 +33,15 @@ public final class Search {
     this.length = length;
   }
 
-  /** A sequence's input. Without a layout, it begins before the cluster exists. */
+  /**
+   * A sequence's input. Without a layout, it begins before the cluster exists. Every other one
+   * begins with a minimal spec.
+   */
   private record Case(int number, Optional<Layout> layout, List<Incident> incidents) {
 
     Sequence play() {
-      Sequence sequence = layout.map(Sequence::on).orElseGet(Sequence::new);
+      Sequence sequence =
+          layout.map(number % 2 == 0 ? Sequence::on : Sequence::minimalOn).orElseGet(Sequence::new);
       sequence.play(incidents);
       return sequence;
     }

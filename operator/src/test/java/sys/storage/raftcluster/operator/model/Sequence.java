@@ -55,10 +55,16 @@ public final class Sequence {
 
   /** Begins with three running voters, for which healing has just been turned on. */
   public static Sequence on(Layout layout) {
+    Sequence sequence = minimalOn(layout);
+    sequence.strike(new Incident.Healing(true));
+    return sequence;
+  }
+
+  /** Begins with three running voters and a minimal spec. */
+  public static Sequence minimalOn(Layout layout) {
     var sequence = new Sequence(layout);
     sequence.world.informers.showNodes(true);
     sequence.settle();
-    sequence.strike(new Incident.Healing(true));
     return sequence;
   }
 
@@ -292,8 +298,7 @@ public final class Sequence {
    * Whether healing has to replace a destroyed volume: all other voters must be able to recover.
    */
   private boolean healsByItself() {
-    return healing
-        && world.informers.showsNodes()
+    return world.informers.showsNodes()
         && world.voters().size() >= 3
         && replicas >= world.voters().size()
         && world.claims.values().stream().filter(claim -> claim.destroyed).count() == 1
@@ -320,12 +325,13 @@ public final class Sequence {
 
   /** A recovery that began under retainStorage may end after the peace, and leaves the claims. */
   private boolean asksForRetainedClaims(Action action) {
-    return action instanceof Action.Hold(HoldReason reason, var _, var _)
+    return action instanceof Action.Hold(HoldReason reason, String text, var _)
         && reason == HoldReason.FOREIGN_DATA
-        && run.actions.stream()
-            .anyMatch(it ->
-                it instanceof Action.Annotate note
-                    && note.text().contains("retainStorage is true"));
+        && (text.contains("cannot keep it")
+            || run.actions.stream()
+                .anyMatch(it ->
+                    it instanceof Action.Annotate note
+                        && note.text().contains("retainStorage is true")));
   }
 
   private void settle() {
@@ -334,6 +340,8 @@ public final class Sequence {
       Optional<Action> done = pass();
       if (done.filter(this::asksForRetainedClaims).isPresent()) {
         world.wipeForeign();
+        world.wipeAll(
+            claim -> done.toString().contains("claim data-" + claim.member.name() + " may hold"));
       }
       boolean nothingToDo = done.filter(action -> action instanceof Action.Settled).isPresent();
       if (nothingToDo && calm && world.status().phase() == Phase.READY) {

@@ -6,6 +6,7 @@ import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminResult;
 import sys.storage.raft.client.admin.PrimaryAccess;
+import sys.storage.raft.client.admin.PromotionMode;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
@@ -23,6 +24,13 @@ public final class StandbyModel {
   /** Whether the primary is an etcd. The cluster then has no data of its own. */
   public boolean etcd;
 
+  /** Whether any spec has asked for a takeover without a confirmation. */
+  public boolean promotionIsExplicit;
+
+  /** The code that the user has confirmed last. */
+  String annotated = "";
+
+  private String received = "";
   private boolean alarm;
   private String role = StandbyStatus.PRIMARY;
   private long roleVersion;
@@ -36,6 +44,9 @@ public final class StandbyModel {
   /** A promotion ends, or a former primary that is reachable again is fenced. */
   public void proceed(boolean primaryAnswers) {
     if (role.equals(StandbyStatus.PROMOTING)) {
+      if (!primaryAnswers && !etcd && !mayTakeOver()) {
+        return;
+      }
       become(StandbyStatus.PRIMARY);
       epoch++;
       promotion = Optional.of(new Promotion(100, primaryAnswers, primaryAnswers));
@@ -43,6 +54,33 @@ public final class StandbyModel {
       alarm = false;
       promotion = promotion.map(it -> new Promotion(it.revision(), it.lossless(), true));
     }
+  }
+
+  /** The primary may only be cut off, so the spec or a person must have allowed a second one. */
+  private boolean mayTakeOver() {
+    boolean takesOver =
+        received.equals(code())
+            || lastAccess.flatMap(PrimaryAccess::promotion).orElse(PromotionMode.PLANNED)
+                != PromotionMode.PLANNED;
+    if (takesOver && !annotated.equals(code()) && !promotionIsExplicit) {
+      throw new Broken(
+          "TakeoversAreConfirmed", "the standby takes over, and its primary may accept writes too");
+    }
+    return takesOver;
+  }
+
+  String code() {
+    return "takeover-" + roleVersion;
+  }
+
+  Answer<AdminResult.Standby> confirm(AdminRequest.Confirm request) {
+    received = request.code();
+    return done();
+  }
+
+  private Optional<StandbyStatus.Confirmation> takeover() {
+    return Optional.of(new StandbyStatus.Confirmation(code(), received.equals(code())))
+        .filter(_ -> !etcd && role.equals(StandbyStatus.PROMOTING));
   }
 
   /** Another cluster takes over, if this one is a primary. */
@@ -54,7 +92,9 @@ public final class StandbyModel {
 
   Optional<StandbyStatus> status(Disk disk) {
     Optional<Copying> copying =
-        Optional.of(new Copying(Copying.FOLLOWING, "following", Optional.of(20L), 1, etcdSwitch()))
+        Optional.of(
+                new Copying(
+                    Copying.FOLLOWING, "following", Optional.of(20L), 1, etcdSwitch(), takeover()))
             .filter(_ -> copies());
     StandbyStatus status =
         disk.blank

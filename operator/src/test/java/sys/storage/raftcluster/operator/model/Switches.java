@@ -2,9 +2,11 @@ package sys.storage.raftcluster.operator.model;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import sys.storage.harness.model.Specs;
 import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raftcluster.api.Annotations;
 
 /**
  * A cluster that is made a standby, promoted, fenced and scaled at random moments, while operators
@@ -56,7 +58,7 @@ public final class Switches {
   }
 
   private void strike() {
-    switch (random.nextInt(8)) {
+    switch (random.nextInt(9)) {
       case 0, 1 -> {
         standby = !standby;
         specify();
@@ -74,6 +76,10 @@ public final class Switches {
       case 5 ->
           run.callFaults.plan(
               random.nextInt(1, 4), CALL_FAULTS.get(random.nextInt(CALL_FAULTS.size())));
+      case 6 -> {
+        world.standby.annotated = world.standby.code();
+        world.annotate(Annotations.CONFIRM, Optional.of(world.standby.annotated));
+      }
       default -> world.standby.proceed(random.nextBoolean());
     }
   }

@@ -251,6 +251,12 @@ public final class World {
         .anyMatch(member -> names.ordinal(member.name()).orElseThrow() >= pieces.replicas());
   }
 
+  /** Lets the operator read Nodes and volumes. */
+  public World showNodes() {
+    informers.showNodes(true);
+    return this;
+  }
+
   public boolean isJoint() {
     return raft.configuration.isJoint();
   }

@@ -47,6 +47,16 @@ final class PlannerMutants {
   static List<Mutant> ofStandbys() {
     return List.of(
         mutant(
+            "a standby takes over from a silent primary by default",
+            "A primary that is only cut off goes on accepting writes.",
+            killedBy("TakeoversAreConfirmed"),
+            in("observe.PrimarySecret", new CallReplaced("access", "promotion", "automatic"))),
+        mutant(
+            "a takeover is confirmed without the annotation",
+            "The same, because no person has looked at the primary.",
+            killedBy("TakeoversAreConfirmed"),
+            in("plan.EtcdMove", new CallGives("confirmedCode", "equals", true))),
+        mutant(
             "a fenced cluster is promoted",
             "It has no replicaOf either, and would become a second primary.",
             killedBy("FencedStaysFenced"),
@@ -89,6 +99,11 @@ final class PlannerMutants {
   /** The mutants that failing Kubernetes nodes and zones reveal. */
   static List<Mutant> ofNodes() {
     return List.of(
+        mutant(
+            "a recovery deletes the former members' volumes",
+            "Their machines may return with the only copies of acknowledged writes.",
+            killedBy("LastCopiesStay"),
+            in("plan.LastCopyGuard", new Returns("hasVolume", false))),
         mutant(
             "the budget trusts the readiness of pods",
             "The pod of a dead node stays ready, so a drain takes the second of three voters.",

@@ -3,9 +3,11 @@ package sys.storage.raftcluster.operator.mutant;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
+import sys.storage.raft.client.admin.PromotionMode;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raftcluster.api.ReplicaOfSpec;
 
 /** What mutants call instead of the operator's own code. */
 public final class Replacements {
@@ -33,5 +35,9 @@ public final class Replacements {
 
   public static Object yes(Optional<?> answer, Object otherwise) {
     return true;
+  }
+
+  public static PromotionMode automatic(ReplicaOfSpec spec) {
+    return PromotionMode.AUTOMATIC;
   }
 }

@@ -109,8 +109,9 @@ class CopiesTest {
   void theClusterOfItsOwnIsRecordedAndTheOtherCopiesAreGivenUp() {
     Scene founded = withCopies().voters(1).ledBy(1).inCluster(NEW).forces(BOUND);
     assertThat(founded.plan()).isEqualTo(new Action.RecordClusterId(Optional.of(NEW)));
-    assertThat(founded.recordedAs(NEW).formerDisks(0, 2).servedBy(1).plan())
+    assertThat(
+            new PlacedScene(founded.recordedAs(NEW).formerDisks(0, 2).servedBy(1), 1, 2, 3).plan())
         .isInstanceOfSatisfying(
-            Action.DeleteClaim.class, claim -> assertThat(claim.uid()).isEqualTo("claim-uid-0"));
+            Action.ReleaseVolume.class, claim -> assertThat(claim.uid()).isEqualTo("claim-uid-0"));
   }
 }

@@ -44,9 +44,9 @@ class HealingTest {
   @Test
   void withoutHealingTheStatusNamesTheRemedy() {
     waits(
-        apart(silent()).deleted(3).withoutHealing(),
+        apart(silent()).down(3, 10 * DELAY).withoutHealing(),
         "Degraded",
-        "True VolumeLost",
+        "True MemberStranded",
         "replace-member=demo-2");
     waits(
         crowded(new Scene()).withoutHealing(), "FaultTolerant", "zone-1", "replace-member=demo-2");
@@ -55,6 +55,7 @@ class HealingTest {
   @Test
   void aVolumeOnADeletedNodeIsGivenUpAtOnce() {
     replaces(apart(silent()).deleted(3).pending(2, 0), 2);
+    replaces(apart(silent()).deleted(3).pending(2, 0).withoutHealing(), 2);
   }
 
   @Test
@@ -71,13 +72,23 @@ class HealingTest {
   }
 
   @Test
-  void localVolumesWithoutHealingCauseAWarningAndChangeNoOtherCondition() {
-    PlacedScene warned = apart(new Scene()).withoutHealing();
-    waits(warned, "Degraded", "False LocalVolumesWithoutHealing", "set spec.healing");
-    waits(apart(new Scene()), "Degraded", "False AsExpected");
-    assertThat(warned.status().conditions())
-        .filteredOn(it -> !it.getType().equals("Degraded"))
-        .isSubsetOf(apart(new Scene()).status().conditions());
+  void localVolumesNeedNoHealing() {
+    waits(apart(new Scene()).withoutHealing(), "Degraded", "False AsExpected");
+  }
+
+  @Test
+  void noDiskIsGivenUpForAVolumeThatWorksElsewhere() {
+    assertThat(crowded(new Scene()).onNetworkVolumes().withoutHealing().condition("FaultTolerant"))
+        .contains("delete the pod demo-")
+        .doesNotContain("replace-member", "claim");
+    assertThat(
+            apart(silent())
+                .down(3, 10 * DELAY)
+                .onNetworkVolumes()
+                .withoutHealing()
+                .condition("Degraded"))
+        .contains("kubectl delete node node-3")
+        .doesNotContain("replace-member", "claim");
   }
 
   @ParameterizedTest

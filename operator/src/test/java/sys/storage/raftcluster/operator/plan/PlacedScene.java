@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.plan;
 
+import com.google.common.collect.Sets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -34,6 +35,7 @@ final class PlacedScene {
   private Optional<Duration> healAfter = Optional.of(Duration.ofSeconds(DELAY));
   private Optional<String> recorded = Optional.empty();
   private boolean readable = true;
+  private boolean local = true;
 
   /**
    * @param places the number of each ordinal's node
@@ -101,6 +103,11 @@ final class PlacedScene {
     return this;
   }
 
+  PlacedScene onNetworkVolumes() {
+    local = false;
+    return this;
+  }
+
   PlacedScene withoutHealing() {
     healAfter = Optional.empty();
     return this;
@@ -161,8 +168,8 @@ final class PlacedScene {
             it.requests().replaceMember(),
             it.requests().forceNewCluster(),
             recorded,
-            Optional.empty(),
-            Optional.empty(),
+            it.requests().formerDisks(),
+            it.requests().servingMember(),
             Optional.empty());
     return new DesiredState(
         it.names(),
@@ -209,9 +216,9 @@ final class PlacedScene {
           "claim-uid-" + i,
           new ObservedVolume(
               "volume-" + i,
-              nodes.containsKey(node) ? Set.of(node) : Set.of(),
-              true,
-              node,
+              local ? Sets.intersection(Set.of(node), nodes.keySet()) : nodes.keySet(),
+              local,
+              local ? node : "",
               Optional.ofNullable(deletedAt.get(node))));
     }
     return new Observation(

@@ -93,10 +93,11 @@ class QuorumLossRecoveryTest {
   }
 
   @Test
-  void theFormerClaimsAreGivenUpWhenTheNewClusterLeads() {
-    assertThat(recovered().forces(BOUND).plan())
+  void theFormerClaimsAreGivenUpOnlyIfTheirVolumesStay() {
+    holds(recovered().forces(BOUND), HoldReason.FOREIGN_DATA);
+    assertThat(new PlacedScene(recovered().forces(BOUND), 1, 2, 3).plan())
         .isInstanceOfSatisfying(
-            Action.DeleteClaim.class, it -> assertThat(it.uid()).isEqualTo("claim-uid-0"));
+            Action.ReleaseVolume.class, it -> assertThat(it.volume()).isEqualTo("volume-0"));
     assertThat(recovered().forces(BOUND).claimDeletedUnderPod(0).plan())
         .isInstanceOfSatisfying(
             Action.DeletePod.class, it -> assertThat(it.uid()).isEqualTo("pod-uid-0"));

@@ -338,22 +338,6 @@ class WaitReportTest {
         .contains("spec.healing has no effect");
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "app.kubernetes.io/managed-by, Helm",
-    "argocd.argoproj.io/instance, a",
-    "kustomize.toolkit.fluxcd.io/name, a"
-  })
-  void aToolsClusterWarnsOnceIfItsStorageIsNotRetained(String label, String value) {
-    report(new Scene());
-    assertThat(events).isEmpty();
-    cluster.getMetadata().setLabels(Map.of(label, value));
-    report(new Scene(), new Scene());
-    assertThat(condition("StorageRetained")).startsWith("False").contains("spec.retainStorage");
-    assertThat(condition("UpToDate")).startsWith("True");
-    assertThat(events).hasSize(1);
-  }
-
   @Test
   void anUnschedulablePodNamesTheVoterOnTheNodeOfItsVolume() throws ReflectiveOperationException {
     Scene scene =

@@ -9,10 +9,8 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import sys.storage.harness.model.Specs;
 import sys.storage.raft.client.tls.CertificateNames;
 import sys.storage.raft.client.tls.MemberCredentials;
 import sys.storage.raftcluster.api.RaftCluster;
@@ -219,16 +217,12 @@ class TlsSecretContentsTest {
   }
 
   @Test
-  void retainedDataKeepsItsAuthorityForTheNextCluster() {
+  void theDataKeepsItsAuthorityForTheNextCluster() {
     MemberKeyMaterial first = settle(SELF_SIGNED, NOW);
-    RaftCluster retaining = Pki.cluster("{\"selfSigned\":true}");
-    retaining.setSpec(Specs.edited(retaining.getSpec(), Map.of("retainStorage", true)));
-    settle(retaining, NOW);
     assertThat(objects.authority().orElseThrow().getMetadata().getOwnerReferences()).isEmpty();
 
     put(TlsSecret.MEMBERS, Optional.empty());
     assertThat(Ownership.isForeign(SELF_SIGNED, objects.authority().orElseThrow())).isFalse();
     assertThat(settle(SELF_SIGNED, NOW).authorities()).isEqualTo(first.authorities());
-    assertThat(objects.authority().orElseThrow().getMetadata().getOwnerReferences()).hasSize(1);
   }
 }

@@ -118,6 +118,10 @@ class BackupPodsTest {
     DestinationSpec encrypted = of.apply("s3: {bucket: a}\nencryption: {keySecret: new}");
 
     assertThat(of.apply("s3: {bucket: a}").withKeysOf(encrypted)).isEqualTo(encrypted);
+    assertThat(
+            of.apply("s3: {bucket: a, prefix: /raft/}")
+                .isSamePlace(of.apply("s3: {bucket: a, prefix: raft}")))
+        .isTrue();
     assertThat(encrypted.withKeysOf(of.apply("s3: {bucket: a}"))).isEqualTo(encrypted);
     assertThat(of.apply("s3: {bucket: b}").withKeysOf(encrypted).encryption().asked()).isFalse();
   }

@@ -67,6 +67,22 @@ class JvmMemoryBudgetTest {
   }
 
   @Test
+  void aSizeThatOnlyTheMemberCanReadIsLeftToIt() {
+    EnvVar fromConfigMap =
+        new EnvVarBuilder()
+            .withName("RAFT_HEAP")
+            .withNewValueFrom()
+            .withNewConfigMapKeyRef("heap", "sizes", false)
+            .endValueFrom()
+            .build();
+    assertThat(
+            JvmMemoryBudget.jvmOptions(
+                List.of(fromConfigMap, variable("RAFT_DIRECT_MEMORY", "134217728b"))))
+        .extracting(EnvVar::getValue)
+        .containsExactly("@/app/jvm.options");
+  }
+
+  @Test
   void aUsersSettingAppearsOnce() {
     List<EnvVar> users =
         List.of(variable("RAFT_HEAP", "300m"), variable("JDK_JAVA_OPTIONS", "-Xmx1g"));

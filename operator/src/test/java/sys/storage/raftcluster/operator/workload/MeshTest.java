@@ -40,8 +40,17 @@ class MeshTest {
   void everyPortOfEveryServiceIsPlainTcp() {
     assertThat(services("readReplicas: 1"))
         .flatExtracting(it -> it.getSpec().getPorts())
-        .hasSize(6)
+        .hasSize(8)
         .allMatch(port -> "tcp".equals(port.getAppProtocol()));
+  }
+
+  @Test
+  void onlyTheServiceBehindAGatewayDeclaresNoProtocol() {
+    assertThat(services("clientService: {behindGateway: true}"))
+        .filteredOn(
+            it -> it.getSpec().getPorts().stream().anyMatch(port -> port.getAppProtocol() == null))
+        .extracting(it -> it.getMetadata().getName())
+        .containsExactly("demo-client");
   }
 
   @Test

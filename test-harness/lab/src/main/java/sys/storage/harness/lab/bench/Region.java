@@ -57,7 +57,11 @@ record Region(Site site, TcpProxy link, Duration roundTrip) implements AutoClose
 
   /** Edits a spec so that it describes a standby of this cluster. */
   void nameAsPrimary(ObjectNode spec) {
-    spec.putObject("replicaOf").putArray("endpoints").add(link.endpoint().toString());
+    // The benchmark stops the primary itself, and must not measure a confirmation.
+    spec.putObject("replicaOf")
+        .put("promotion", "automatic")
+        .putArray("endpoints")
+        .add(link.endpoint().toString());
   }
 
   /** Makes this cluster the standby of another one, and waits until it has caught up. */

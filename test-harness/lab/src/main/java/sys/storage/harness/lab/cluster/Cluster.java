@@ -29,6 +29,7 @@ import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.operator.tls.MemberHostNames;
 import sys.storage.raftcluster.operator.workload.AdminSecretContents;
+import sys.storage.raftcluster.operator.workload.Labels;
 import sys.storage.raftcluster.operator.workload.Names;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 
@@ -145,7 +146,27 @@ public final class Cluster {
     handle().patch(PatchContext.of(PatchType.JSON_MERGE), mergePatch);
   }
 
+  /** Deletes the RaftCluster, and the claims and Secrets that would outlive it. */
   public void delete() {
+    deleteResource();
+    kubernetes
+        .persistentVolumeClaims()
+        .inNamespace(namespace)
+        .withLabel(Labels.CLUSTER, name)
+        .list()
+        .getItems()
+        .forEach(it -> kubernetes.resource(it).delete());
+    kubernetes
+        .secrets()
+        .inNamespace(namespace)
+        .withLabel(Labels.CLUSTER, name)
+        .list()
+        .getItems()
+        .forEach(it -> kubernetes.resource(it).delete());
+  }
+
+  /** {@code kubectl delete raftcluster NAME}, which keeps the data. */
+  public void deleteResource() {
     handle().delete();
   }
 

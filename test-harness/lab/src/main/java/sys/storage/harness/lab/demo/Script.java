@@ -88,7 +88,8 @@ final class Script {
   void deleteCluster() {
     narrator.step(
         "Delete the cluster",
-        "kubectl delete raftcluster " + cluster.name(),
+        "kubectl delete raftcluster %1$s; kubectl delete pvc,secret -l storage.sys/cluster=%1$s"
+            .formatted(cluster.name()),
         () -> {
           cluster.delete();
           Await.until(

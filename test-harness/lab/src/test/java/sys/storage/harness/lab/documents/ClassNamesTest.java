@@ -32,6 +32,8 @@ final class ClassNamesTest {
           "TestAuthority",
           "TimeToLive",
           "AccessDenied",
+          "PortAlreadyAllocated",
+          "ExpiredObjectDeleteMarker",
           "MemoryHigh",
           "MemoryMax");
 

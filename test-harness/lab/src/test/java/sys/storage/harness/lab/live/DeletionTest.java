@@ -23,7 +23,7 @@ import sys.storage.raftcluster.api.RaftCluster;
 class DeletionTest {
 
   @Test
-  void deletingTheResourceLeavesNothing(Laboratory laboratory, Clusters clusters)
+  void deletingTheResourceLeavesOnlyTheClaims(Laboratory laboratory, Clusters clusters)
       throws IOException {
     TestCluster test = clusters.create("gone", 3);
     List<ProcessHandle> processes =
@@ -35,17 +35,21 @@ class DeletionTest {
       assertThat(processes).hasSize(3); // Elsewhere they are in containers.
     }
     assertThat(named("gone", laboratory.kubernetes())).isNotEmpty();
-    test.delete();
+    test.deleteResource();
     await()
         .atMost(Duration.ofSeconds(20))
-        .untilAsserted(() -> assertThat(named("gone", laboratory.kubernetes())).isEmpty());
+        .untilAsserted(() ->
+            assertThat(named("gone", laboratory.kubernetes()))
+                .hasSize(3)
+                .allMatch(it -> it.startsWith("PersistentVolumeClaim")));
     await()
         .atMost(Duration.ofSeconds(20))
         .until(() -> processes.stream().noneMatch(ProcessHandle::isAlive));
   }
 
   @Test
-  void aResourceOfTheSameNameThatFollowsAtOnceIsANewCluster(Clusters clusters) throws IOException {
+  void aResourceOfTheSameNameThatFollowsAtOnceContinuesTheCluster(Clusters clusters)
+      throws IOException {
     TestCluster test = clusters.create("again", 3);
     try (FollowingLoad _ = test.startLoad()) {
       test.awaitWrites(20);
@@ -53,12 +57,12 @@ class DeletionTest {
     String former = test.cluster().status().clusterId();
     RaftCluster next = test.cluster().resource().orElseThrow();
     next.setMetadata(new ObjectMetaBuilder().withName("again").build());
-    test.cluster().delete();
+    test.cluster().deleteResource();
     await().until(() -> test.cluster().resource().isEmpty());
     test.cluster().create(next);
     test.awaitReady(3);
-    assertThat(test.cluster().status().clusterId()).isNotEqualTo(former);
-    assertThat(test.answeringMembers()).allMatch(member -> member.revision() == 0);
+    assertThat(test.cluster().status().clusterId()).isEqualTo(former);
+    test.assertNothingLost();
   }
 
   private static List<String> named(String cluster, KubernetesClient kubernetes) {

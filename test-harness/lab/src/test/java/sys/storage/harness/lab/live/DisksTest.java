@@ -83,8 +83,7 @@ class DisksTest {
         "all pods are gone",
         () ->
             test.cluster().status().phase() == Phase.HIBERNATED && test.cluster().pods().isEmpty());
-    test.cluster().patch("{\"spec\":{\"retainStorage\":true}}");
-    test.delete();
+    test.deleteResource();
     assertThat(claims(laboratory, "keeper"))
         .hasSize(3)
         .allSatisfy(claim -> {
@@ -105,7 +104,5 @@ class DisksTest {
                         .getMetadata()
                         .getUid()
                         .equals(claim.getMetadata().getAnnotations().get(ClaimOwner.MARK))));
-    test.delete();
-    test.awaitThat("the claims go with it", () -> claims(laboratory, "keeper").isEmpty());
   }
 }

@@ -139,7 +139,10 @@ class HelmTest {
     classes.resource(copy).serverSideApply();
     List<String> oldVolumes = ofDataClaims(claim -> claim.getSpec().getVolumeName());
 
-    succeed(upgrade("spec.replaceVolumes=true,spec.storageClassName=" + OTHER_CLASS));
+    succeed(
+        upgrade(
+            "spec.retainStorage=true,spec.replaceVolumes=true,spec.storageClassName="
+                + OTHER_CLASS));
     check(() -> {
       assertVoters(members.observe(), 3);
       assertThat(ofDataClaims(claim -> claim.getSpec().getStorageClassName()))

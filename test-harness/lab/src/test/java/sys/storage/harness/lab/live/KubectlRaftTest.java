@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,7 +100,17 @@ class KubectlRaftTest {
 
   private static String run(
       Laboratory laboratory, int exitCode, String command, String... arguments) {
-    var words = new ArrayList<>(List.of("bin/kubectl-raft", command, "-n", "default", "plugged"));
+    return plugin(
+        laboratory,
+        exitCode,
+        Stream.concat(Stream.of(command, "plugged"), Stream.of(arguments)).toArray(String[]::new));
+  }
+
+  /** Runs a command of the plugin, which the arguments begin with, followed by the cluster. */
+  static String plugin(Laboratory laboratory, int exitCode, String... arguments) {
+    String command = arguments[0];
+    var words =
+        new ArrayList<>(List.of("bin/kubectl-raft", command, "-n", "default", arguments[1]));
     if (!SharedLaboratory.isReal()) {
       words.add("--kubeconfig=" + laboratory.home().kubeconfig());
     }
@@ -107,7 +118,7 @@ class KubectlRaftTest {
       // By default, a login may take only 2 s, which a new member exceeds on a busy machine.
       words.addAll(List.of("--dial-timeout=1m", "--command-timeout=1m"));
     }
-    words.addAll(List.of(arguments));
+    words.addAll(List.of(arguments).subList(2, arguments.length));
     Commands.Said said = Commands.attempt(LIMIT, words.toArray(String[]::new));
     assertThat(said.exitCode()).as(said.output()).isEqualTo(exitCode);
     return said.output();

@@ -42,8 +42,7 @@ class NodeFailuresTest {
     create(test, "", laboratory, clusters);
     test.awaitThat(
         "the voters are spread", () -> test.reports("FaultTolerant", "SurvivesZoneLoss"));
-    test.awaitThat(
-        "the status warns", () -> test.reports("Degraded", "LocalVolumesWithoutHealing"));
+
     String operator = workers.ofActiveOperator();
     String victim =
         nodesOf(test).stream().filter(node -> !node.equals(operator)).findFirst().orElseThrow();

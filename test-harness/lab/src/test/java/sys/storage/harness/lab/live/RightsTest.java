@@ -67,7 +67,7 @@ class RightsTest {
           Map.entry(
               "delete raftclusters of storage.sys",
               "when the definition is deleted, a second deletion says that pods and disks stay"),
-          Map.entry("patch persistentvolumes", "healing keeps a volume if retainStorage is set"),
+          Map.entry("patch persistentvolumes", "a recovery keeps the former volumes"),
           Map.entry("get raftusers of storage.sys", USERS),
           Map.entry("patch raftusers/status of storage.sys", USERS),
           Map.entry("get configmaps", TLS),

@@ -399,9 +399,16 @@ final class TestCluster implements AutoCloseable {
     assertThat(judgement.clean()).as("%s", judgement.verdict()).isTrue();
   }
 
-  /** Deletes it, and waits until its pods are gone. */
+  /** Deletes it with its data, and waits until its pods are gone. */
   void delete() {
+    deleteResource();
     cluster.delete();
+    awaitThat("its claims are gone", () -> cluster.claims() == 0);
+  }
+
+  /** Deletes only the RaftCluster, and waits until its pods are gone. */
+  void deleteResource() {
+    cluster.deleteResource();
     awaitThat("the cluster is deleted", () -> cluster.resource().isEmpty());
     awaitThat("its pods are gone", LIMIT.multipliedBy(2), () -> cluster.pods().isEmpty());
   }

@@ -155,9 +155,9 @@ class UpgradeTest {
     var restored = new TestCluster(laboratory, "replayed");
     clusters.afterwards(restored::close);
     String source =
-        "  restoreFrom: {revision: %d, name: archived-%s, destination: %s}\n"
+        "  restoreFrom: {etcdRevision: %d, name: archived-%s, destination: %s}\n"
             .formatted(
-                revision,
+                revision + 1,
                 primary.cluster().status().clusterId().substring(0, 8),
                 archive.destination());
     restored

@@ -74,7 +74,7 @@ class ClusterChartTest {
       textBlock =
           """
           spec: {replicas: 0}                        | /spec/replicas                  | 0
-          spec: {retainStorage: false}               | /spec/retainStorage             | false
+          spec: {retainStorage: true}                | /spec/retainStorage             | true
           spec: {backup: {archive: false}}           | /spec/backup/archive            | false
           spec: {restoreFrom: {revision: 123456789}} | /spec/restoreFrom/revision      | 123456789
           spec: {clientService: {type: NodePort}}    | /spec/clientService/type        | "NodePort"
@@ -145,7 +145,7 @@ class ClusterChartTest {
   @Test
   void uninstallingKeepsTheDataAndTheBackups() throws IOException {
     List<JsonNode> objects = render("");
-    assertThat(only(CLUSTER, objects).at("/spec/retainStorage").asBoolean()).isTrue();
+
     JsonNode annotations = only(CLAIM, objects).at("/metadata/annotations");
     assertThat(annotations.path("helm.sh/resource-policy").asText()).isEqualTo("keep");
     assertThat(annotations.path("argocd.argoproj.io/sync-options").asText())

@@ -173,7 +173,8 @@ class DeployTest {
     assertThat(deploy("cluster.yaml")).startsWith("0 ").doesNotContain(label);
     assertThat(deploy("delete"))
         .startsWith("0 ")
-        .contains("\nkubectl delete raftclusters -l " + label + "\n")
+        .contains("\nkubectl delete raftclusters -l " + label + " --cascade=foreground\n")
+        .contains("persistentvolumeclaims,secrets -l storage.sys/cluster=production\n")
         .contains("keeping production");
   }
 

@@ -96,12 +96,14 @@ final class OperatorApiTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("servers")
-  void deletingTheResourceLeavesNothing(ApiServer server) {
+  void deletingTheResourceLeavesOnlyTheClaims(ApiServer server) {
     try (var cluster = OperatedCluster.on(server)) {
       cluster.create(SPEC);
       await("there are claims").until(() -> !cluster.claims().isEmpty());
       cluster.delete();
-      await("nothing is left").until(() -> cluster.objects().isEmpty());
+      await("only the claims are left")
+          .until(() -> cluster.objects().size() == cluster.claims().size());
+      assertThat(cluster.claims()).isNotEmpty().noneMatch(HasMetadata::isMarkedForDeletion);
     }
   }
 
