@@ -17,6 +17,7 @@ import sys.storage.harness.fixtures.MemberLauncher;
 import sys.storage.harness.patience.FreePorts;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.AdminClient;
+import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.admin.NodeStatus;
 
 /**
@@ -111,6 +112,11 @@ public final class LocalMembers implements AutoCloseable {
 
   /** Starts or restarts one process, without adding it to the cluster. Numbers begin at 1. */
   public Node launch(int number, Map<String, String> environment) {
+    return launch(number, environment, AdminSecrets.NONE);
+  }
+
+  /** As the other {@code launch}, for a member whose admin API asks for credentials. */
+  public Node launch(int number, Map<String, String> environment, AdminSecrets secrets) {
     String address = address(number);
     var words = new ArrayList<>(command);
     words.addAll(
@@ -122,7 +128,7 @@ public final class LocalMembers implements AutoCloseable {
         launcher.start(name(number), words, environment),
         URI.create(host + ports.clientPort()),
         URI.create(host + etcdPort),
-        new AdminClient(http, URI.create(host + ports.adminPort()), TIMEOUT));
+        new AdminClient(http, URI.create(host + ports.adminPort()), TIMEOUT, secrets));
   }
 
   /** Returns once the member answers on its admin port. */

@@ -27,6 +27,7 @@ import sys.storage.harness.lab.laboratory.LoopbackCertificate;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.AdminApi;
+import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.tls.TlsMode;
 
@@ -60,6 +61,12 @@ public final class Nodes implements AutoCloseable {
             : Optional.empty();
     var command = new ArrayList<>(setup.flags());
     command.addFirst(Path.of(System.getProperty("project.root"), "bin", "raft-node").toString());
+    // Without a secret, the admin API would ask for root's password once a test enables logins.
+    var secrets = new AdminSecrets(List.of(UUID.randomUUID().toString()));
+    command.add(
+        "--admin-secrets="
+            + Files.write(
+                Files.createDirectories(root).resolve("admin-secrets"), secrets.values()));
     var members = new LocalMembers(command, new LabHome(root), certificate);
     var cluster =
         new Nodes(certificate.map(LoopbackCertificate::trust).orElse(SSLContext.getDefault()));
@@ -73,7 +80,7 @@ public final class Nodes implements AutoCloseable {
                 Boolean.toString(number > VOTERS),
                 "RAFT_JAVA_HOME",
                 System.getProperty("java.home"));
-        cluster.nodes.add(new NodeProcess(() -> members.launch(number, environment)));
+        cluster.nodes.add(new NodeProcess(() -> members.launch(number, environment, secrets)));
       }
       cluster.form();
       return cluster;
