@@ -108,7 +108,7 @@ class RealStoresTest {
                               "read-backup",
                               "--key-file=offline",
                               "--backup=" + FOLDER,
-                              "--revision=" + revision,
+                              "--etcd-revision=" + (revision + 1),
                               "known-name")))
                   .startsWith("exit 0")
                   .endsWith(value + "\n"));
@@ -258,6 +258,18 @@ class RealStoresTest {
     }
 
     @Test
+    void aBlobIsDeletedWithItsSnapshots() throws IOException {
+      try (BackupStore store = open()) {
+        store.write("snapshotted/file", new byte[1]);
+        server.container().listBlobs().stream()
+            .filter(it -> it.getName().endsWith("snapshotted/file"))
+            .forEach(it -> server.container().getBlobClient(it.getName()).createSnapshot());
+        store.delete("snapshotted/file");
+        assertThat(store.list("snapshotted")).isEmpty();
+      }
+    }
+
+    @Test
     void aBackupInTheArchiveTierStopsNoOther() throws Exception {
       assertThat(backUp(server, "a")).startsWith("exit 0");
       server
@@ -267,7 +279,10 @@ class RealStoresTest {
               server.container().getBlobClient(it.getName()).setAccessTier(AccessTier.ARCHIVE));
 
       assertThat(backUp(server, "b")).startsWith("exit 0").contains("cold storage");
-      assertThat(run(command(server, "read-backup", "--backup=" + FOLDER, "--revision=0", "none")))
+      assertThat(
+              run(
+                  command(
+                      server, "read-backup", "--backup=" + FOLDER, "--etcd-revision=1", "none")))
           .startsWith("exit 3");
     }
   }

@@ -42,7 +42,9 @@ class AuthComparisonTest {
   private static final String PRESENT = "present";
 
   private static final String ABSENT = "absent";
-  private static final List<String> PASSWORDS = List.of("", "first", "plain", "hashed");
+
+  /** The empty password is missing, because only etcd accepts it. */
+  private static final List<String> PASSWORDS = List.of("first", "plain", "hashed");
 
   private static final String NO_PASSWORD_IN_ETCD =
       "UNKNOWN: auth: authentication failed, password was given for no password user";

@@ -158,6 +158,38 @@ class BackupTest {
     }
   }
 
+  @Test
+  void theArchiveOfADeletedClusterHasItsLastWrite(Laboratory laboratory, Clusters clusters)
+      throws Exception {
+    assumeFalse(SharedLaboratory.isReal());
+    TestCluster test = clusters.create("ended", 3);
+    var volume = new BackupVolume(laboratory, clusters, "ended");
+    test.cluster()
+        .patch(
+            "{\"spec\":{\"backup\":{\"archive\":true,\"destination\":{\"persistentVolumeClaim\":{\"claimName\":\"ended\"}}}}}");
+    test.awaitThat("the log is archived", () -> test.reports("LogArchived", "Archiving"));
+    int acknowledged = 0;
+    try (var client = new KvClient(KvClientOptions.of(test.apiAddresses()), test.tls())) {
+      while (client.put("k", Integer.toString(acknowledged + 1).getBytes(StandardCharsets.UTF_8))
+          instanceof Outcome.Done) {
+        if (++acknowledged == 50) {
+          test.cluster().deleteResource();
+        }
+      }
+    }
+    test.awaitThat(
+        "the archive has stopped",
+        () ->
+            laboratory.kubernetes().pods().inNamespace("default").withName("ended-archive").get()
+                == null);
+    String archived =
+        Commands.run(
+            "bin/raft-node", "read-backup", "--store=" + volume.directory(), "--backup=ended", "k");
+    assertThat(Integer.parseInt(archived.strip().lines().toList().getLast()))
+        .isGreaterThan(50)
+        .isGreaterThanOrEqualTo(acknowledged);
+  }
+
   private static void put(TestCluster test, String value) {
     try (var client = new KvClient(KvClientOptions.of(test.apiAddresses()), test.tls())) {
       assertThat(client.put("k", value.getBytes(StandardCharsets.UTF_8)))
