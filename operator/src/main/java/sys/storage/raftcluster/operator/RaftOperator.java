@@ -130,7 +130,7 @@ public final class RaftOperator implements AutoCloseable {
     var reconciler =
         new RaftClusterReconciler(
             reconciliation,
-            new ClusterFinalizer(writes),
+            new ClusterFinalizer(writes, Clock.systemUTC()),
             memory,
             turns,
             metrics,

@@ -1,12 +1,18 @@
 package sys.storage.raftcluster.operator.deletion;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.act.KubernetesWrites;
 import sys.storage.raftcluster.operator.observe.KubernetesObjects;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
+import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
  * Makes sure that the claims outlive a deleted RaftCluster. The garbage collector deletes the other
@@ -19,10 +25,17 @@ import sys.storage.raftcluster.operator.observe.ObservedClaim;
 public final class ClusterFinalizer {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterFinalizer.class);
+
+  /** A pod on a lost Kubernetes node never ends, and the API server may refuse the scaling. */
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
   private final KubernetesWrites kubernetes;
 
-  public ClusterFinalizer(KubernetesWrites kubernetes) {
+  private final InstantSource clock;
+
+  public ClusterFinalizer(KubernetesWrites kubernetes, InstantSource clock) {
     this.kubernetes = kubernetes;
+    this.clock = clock;
   }
 
   /**
@@ -32,7 +45,8 @@ public final class ClusterFinalizer {
    */
   public boolean isOver(RaftCluster cluster, DeletionCause cause, KubernetesObjects objects) {
     return switch (cause) {
-      case USER, ORPHANED -> !freesClaims(cluster, objects);
+      case USER -> !freesClaims(cluster, objects) && !stopsMembers(cluster, objects);
+      case ORPHANED -> !freesClaims(cluster, objects);
       case DEFINITION -> {
         LOG.warn(
             "{}/{} is being deleted because its CRD was deleted: its pods and volumes are kept"
@@ -55,5 +69,23 @@ public final class ClusterFinalizer {
             .toList();
     due.forEach(claim -> kubernetes.ownClaim(cluster, claim.name(), claim.version()));
     return !due.isEmpty();
+  }
+
+  /**
+   * Stops the members while the archive still has its pod, Service and Secrets, so that it gets
+   * their last writes. Returns true while a member is left.
+   */
+  private boolean stopsMembers(RaftCluster cluster, KubernetesObjects objects) {
+    Instant deleted = Instant.parse(cluster.getMetadata().getDeletionTimestamp());
+    Optional<String> version = objects.workload().version(ManagedObject.STATEFUL_SET);
+    if (!cluster.getSpec().backup().archive()
+        || version.isEmpty()
+        || clock.instant().isAfter(deleted.plus(PATIENCE))) {
+      return false;
+    }
+    if (objects.workload().replicas().orElse(0) > 0) {
+      kubernetes.apply(cluster, ManagedObject.STATEFUL_SET, 0, DisruptionBudget.NONE, version);
+    }
+    return !objects.pods().isEmpty();
   }
 }

@@ -49,7 +49,7 @@ public final class TestOperator {
     Turns turns = turns();
     return new RaftClusterReconciler(
         reconciliation,
-        new ClusterFinalizer(writes),
+        new ClusterFinalizer(writes, clock),
         memory,
         turns,
         new OperatorMetrics(turns, (_, _) -> true),

@@ -39,7 +39,7 @@ final class Departure {
 
   private static final Duration LONGEST_CALLS = Duration.ofSeconds(10);
   private static final Duration LONGEST_FORWARDED = Duration.ofSeconds(2);
-  private static final Duration LONGEST_ARCHIVING = Duration.ofMillis(1500);
+  private static final Duration LONGEST_ARCHIVING = Duration.ofSeconds(3);
   private static final long LOOK_MILLIS = 20;
 
   private final Engine engine;
@@ -81,11 +81,21 @@ final class Departure {
     engine.store.refuseForwarded();
     await(LONGEST_FORWARDED, () -> member.get().load().pendingRequests() == 0);
     if (archived) {
-      long last = engine.state().appliedIndex();
-      await(LONGEST_ARCHIVING, () -> engine.archive.hasDelivered(last));
+      awaitEndOfArchive();
       admin.sendClientsAway();
       await(QUIET, admin::isDrained);
     }
+  }
+
+  /** The other members may acknowledge writes a little longer than this one. */
+  private void awaitEndOfArchive() throws InterruptedException {
+    long start = System.nanoTime();
+    long last;
+    do {
+      last = engine.state().appliedIndex();
+      Thread.sleep(QUIET);
+    } while (!(engine.archive.hasDelivered(last) && last == engine.state().appliedIndex())
+        && System.nanoTime() - start < LONGEST_ARCHIVING.toNanos());
   }
 
   private void keepListening() throws InterruptedException {
