@@ -294,7 +294,7 @@ final class Stranger implements AutoCloseable {
     http.shutdownNow();
   }
 
-  /** A stranger has no reason to verify whom it talks to. */
+  /** A stranger has no reason to verify the server. */
   private static final class TrustsAnyServer extends ServerVerifier {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) {}
