@@ -44,8 +44,8 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
  * Connects the Java Operator SDK to {@link Reconciliation}. The resource owns all objects except
- * the claims. When the resource is deleted, a finalizer lets {@link ClusterFinalizer} decide what
- * happens to the claims.
+ * the claims and the Secrets that belong to their data. When the resource is deleted, {@link
+ * ClusterFinalizer} keeps the claims, and stops the members before the archive.
  */
 public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cleaner<RaftCluster> {
 

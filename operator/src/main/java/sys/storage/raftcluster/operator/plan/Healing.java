@@ -92,7 +92,7 @@ public final class Healing {
     return replace(situation, member.claim(), attempt, member.cause());
   }
 
-  /** Waiting gains nothing then, and the next loss of a Kubernetes node may end the majority. */
+  /** A lost volume never returns, and the next loss of a Kubernetes node may end the majority. */
   private static boolean isLostForGood(Situation situation, StrandedMember member) {
     return member.since().isEmpty() && situation.desired().safetyMode() == SafetyMode.SAFE;
   }

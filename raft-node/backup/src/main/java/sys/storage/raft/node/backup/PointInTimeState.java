@@ -111,9 +111,7 @@ public final class PointInTimeState implements AutoCloseable {
     }
   }
 
-  /**
-   * As {@link #at}, but fails instead of returning another state than the one that was asked for.
-   */
+  /** Loads the state at a moment, and fails if the archive has only an earlier or a later one. */
   static PointInTimeState exactly(
       BackupStore store, String name, PointInTimeOptions moment, Path directory)
       throws IOException, InterruptedException {

@@ -34,7 +34,7 @@ public record Exposure(NodeSettings settings) {
   }
 
   /**
-   * Whether a RaftCluster decides who has access. No flag says so, because a new one would change
+   * Whether a RaftCluster decides who has access. The operator passes no flag, which would change
    * the pod template of every running cluster, and so restart its members.
    */
   private boolean isOfOperator() {

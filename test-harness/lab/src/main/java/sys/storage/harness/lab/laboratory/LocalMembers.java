@@ -115,7 +115,7 @@ public final class LocalMembers implements AutoCloseable {
     return launch(number, environment, AdminSecrets.NONE);
   }
 
-  /** As the other {@code launch}, for a member whose admin API asks for credentials. */
+  /** Starts one process, and returns it with an admin client that shows these secrets. */
   public Node launch(int number, Map<String, String> environment, AdminSecrets secrets) {
     String address = address(number);
     var words = new ArrayList<>(command);

@@ -131,7 +131,7 @@ class ClosedByDefaultTest {
     test.awaitThat(
         "an anonymous client is served", () -> test.ready(3) && serves(test, Optional.empty()));
     assertThat(cluster.status().access()).isEqualTo("open");
-    test.awaitThat("the status says so", () -> test.reports("Closed", "OpenToAll"));
+    test.awaitThat("Closed is false", () -> test.reports("Closed", "OpenToAll"));
 
     cluster.patch("{\"spec\":{\"access\":\"closed\"}}");
     test.awaitThat(
