@@ -1492,7 +1492,7 @@ spec:
                     description: Increases with each promotion
                     type: integer
                   promotedAtRevision:
-                    description: A promoted cluster has every write of the former primary up to this revision
+                    description: "A promoted cluster has every write of the former primary up to this revision of the HTTP API, which is one lower than that of etcdctl"
                     type: integer
                   role:
                     description: "One of primary, standby, promoting and fenced. Only a primary accepts writes"

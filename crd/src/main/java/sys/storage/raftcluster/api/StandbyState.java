@@ -21,7 +21,7 @@ public record StandbyState(
             "When the reported delay, or the message of the Replicating condition, last changed")
         String updatedAt,
     @JsonPropertyDescription(
-            "A promoted cluster has every write of the former primary up to this revision")
+            "A promoted cluster has every write of the former primary up to this revision of the HTTP API, which is one lower than that of etcdctl")
         long promotedAtRevision,
     @JsonPropertyDescription(
             "During a move from etcd, the code of a question that only a person can answer. The conditions give the question. To confirm it, copy the code into the annotation storage.sys/confirm")

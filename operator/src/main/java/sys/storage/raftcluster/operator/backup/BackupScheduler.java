@@ -80,8 +80,9 @@ record BackupScheduler(
     figures.set(
         cluster, Figure.BACKUP_DUE, schedule.flatMap(it -> due(cluster, it, newest, history, now)));
     Finding finding =
-        schedule
-            .flatMap(it -> makeDue(cluster, it, history, now))
+        (isFirstDue(cluster, history)
+                ? create(cluster, now)
+                : schedule.flatMap(it -> makeDue(cluster, it, history, now)))
             .orElseGet(() -> BackupEvidence.of(cluster, history, schedule, now));
     writes.report(cluster, ClusterCondition.BACKED_UP, finding);
     return starts.of(cluster).filter(now::isBefore).or(() -> schedule.flatMap(it -> it.next(now)));
@@ -126,9 +127,7 @@ record BackupScheduler(
       writes.annotate(cluster, SEEN_TO, now.truncatedTo(ChronoUnit.SECONDS).toString());
       return Optional.empty();
     }
-    if (isFirstDue(cluster, history)) {
-      return create(cluster, seenTo.get());
-    }
+
     Optional<Instant> latest = schedule.latest(now);
     Optional<Instant> due =
         latest
@@ -171,8 +170,7 @@ record BackupScheduler(
   }
 
   /**
-   * Only a RaftBackup gets a drill, so a working archive does not wait for the schedule's first
-   * time.
+   * Only a RaftBackup gets a drill, so a working archive gets one at once, also without a schedule.
    */
   private static boolean isFirstDue(RaftCluster cluster, BackupHistory history) {
     Instant created = Instant.parse(cluster.getMetadata().getCreationTimestamp());

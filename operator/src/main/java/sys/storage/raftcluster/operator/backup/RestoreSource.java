@@ -2,6 +2,7 @@ package sys.storage.raftcluster.operator.backup;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Optional;
 import sys.storage.raftcluster.api.BackupPhase;
 import sys.storage.raftcluster.api.BackupSpec;
@@ -13,6 +14,7 @@ import sys.storage.raftcluster.api.RestoreSpec;
 import sys.storage.raftcluster.operator.observe.LookupResult;
 import sys.storage.raftcluster.operator.watch.ByName;
 import sys.storage.raftcluster.operator.watch.Unreadable;
+import sys.storage.raftcluster.operator.workload.BackupPods;
 
 /**
  * Where the files are that {@code spec.restoreFrom} means.
@@ -77,6 +79,12 @@ record RestoreSource(DestinationSpec destination, String name) {
       return new LookupResult.Value<>(
           new RestoreSource(ofOriginal, BackupHistory.folderOf(original.get())));
     }
+    if (wanted.namesMoment() && original.isEmpty() && found.get().getSpec().destination().asked()) {
+      Optional<RestoreSource> archive = besideScheduled(client, found.get());
+      if (archive.isPresent()) {
+        return new LookupResult.Value<>(archive.get());
+      }
+    }
     // The log after a backup may be encrypted with a later key than the backup itself.
     return new LookupResult.Value<>(
         new RestoreSource(
@@ -106,6 +114,23 @@ record RestoreSource(DestinationSpec destination, String name) {
         && backup.progress().name().startsWith(BackupHistory.folderOf(original))
         && !present.destination().isSamePlace(backup.progress().destination())
         && (backup.getSpec().destination().asked() || sinceThen);
+  }
+
+  /** Once a cluster is gone, its scheduled backups still show where it archived the log. */
+  private static Optional<RestoreSource> besideScheduled(
+      KubernetesClient client, RaftBackup named) {
+    String name = named.progress().name();
+    String folder = name.substring(0, name.indexOf('/') + 1);
+    return client
+        .resources(RaftBackup.class)
+        .inNamespace(named.getMetadata().getNamespace())
+        .withLabel(BackupPods.SCHEDULED)
+        .list()
+        .getItems()
+        .stream()
+        .filter(it -> Unreadable.why(it).isEmpty() && it.progress().name().startsWith(folder))
+        .max(Comparator.comparing(BackupHistory::timeOf))
+        .map(it -> new RestoreSource(it.progress().destination(), folder));
   }
 
   /** Returns empty for the restored cluster itself, which may have the old one's name. */

@@ -87,10 +87,10 @@ final class SwitchoverConditions {
         true,
         promotion.lossless() ? StandbyReason.LOSSLESS : StandbyReason.FORCED,
         ("the cluster is the primary of epoch %d, and has every write of the former primary up to"
-                + " revision %d; %s; %s")
+                + " etcd revision %d; %s; %s")
             .formatted(
                 epoch,
-                promotion.etcdRevision().orElse(promotion.revision()),
+                etcdRevision(promotion.revision()),
                 promotion.lossless()
                     ? "no write was lost"
                     : "any later writes of the former primary are missing",
@@ -128,10 +128,17 @@ final class SwitchoverConditions {
             new Verdict(
                 true,
                 StandbyReason.WRITES_DISCARDED,
-                ("the writes after revision %d up to revision %d were discarded because the"
+                ("the writes after etcd revision %d up to %d were discarded because the"
                         + " primary does not have them; %s")
                     .formatted(
-                        diverged.afterRevision(), diverged.lastRevision(), fetch(it, node))));
+                        etcdRevision(diverged.afterRevision()),
+                        etcdRevision(diverged.lastRevision()),
+                        fetch(it, node))));
+  }
+
+  /** The admin API counts one lower than etcdctl, changes and rewind. */
+  private static long etcdRevision(long ofAdminApi) {
+    return ofAdminApi + 1;
   }
 
   private static String fetch(ReportInputs it, NodeStatus node) {

@@ -374,6 +374,26 @@ class BackupObstaclesTest {
   }
 
   @Test
+  void theLogOfADeletedClusterIsSoughtBesideItsScheduledBackups() {
+    nextBackupIsDue(4);
+    backUpElsewhere();
+    String folder = world.folder();
+    world.store.edit(BACKUPS, "other", it -> it.withObjectProperty("spec").put("cluster", "gone"));
+    assertThat(restoreWith("{backup: other, etcdRevision: 436}"))
+        .contains("--store=s3://first", "--backup=" + folder)
+        .doesNotContain("elsewhere");
+  }
+
+  @Test
+  void anArchiveWithoutAScheduleIsBackedUpAndDrilled() {
+    world.reset().patch("backup: {schedule: null}");
+    world.steps(12);
+    assertThat(world.store.all(BACKUPS)).hasSize(1);
+    assertThat(List.of(world.condition("BackedUp"), world.condition("BackupVerified")))
+        .allMatch(it -> it.startsWith("True"));
+  }
+
+  @Test
   void aDroppedKeyShowsInTheStatus() {
     world.missingKey = Optional.of("age1qqqqqqqq");
     world.steps(3);

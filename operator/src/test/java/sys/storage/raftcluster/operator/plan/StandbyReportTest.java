@@ -157,14 +157,14 @@ class StandbyReportTest {
   void aLosslessPromotionSaysThatNoWriteWasLost() {
     assertThat(condition("Promoted", promoted(true)))
         .startsWith("True Lossless")
-        .contains("epoch 2", "revision 50", "no write was lost", "is fenced");
+        .contains("epoch 2", "etcd revision 51", "no write was lost", "is fenced");
   }
 
   @Test
   void aForcedPromotionSaysWhatIsMissing() {
     assertThat(condition("Promoted", promoted(false)))
         .startsWith("True Forced")
-        .contains("revision 50", "are missing", "not fenced yet");
+        .contains("etcd revision 51", "are missing", "not fenced yet");
   }
 
   @Test
@@ -195,7 +195,7 @@ class StandbyReportTest {
   void divergedSaysHowToFetchTheWrites() {
     assertThat(condition("Diverged", following(5).diverged(40, 44)))
         .startsWith("True WritesDiscarded")
-        .contains("after revision 40 up to revision 44", "pod/demo-0", "/admin/diverged");
+        .contains("after etcd revision 41 up to 45", "pod/demo-0", "/admin/diverged");
   }
 
   @ParameterizedTest
