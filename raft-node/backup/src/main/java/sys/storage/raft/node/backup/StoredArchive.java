@@ -37,7 +37,7 @@ record StoredArchive(BackupStoreOptions place, String name, TimeText times) impl
     List<Manifest> backups = folder.startingPoints(folder.ownerOf(name));
     if (backups.isEmpty()) {
       throw new UnusableBackupException(
-          "%s has no backup in %s: check --store and --backup"
+          "%s has no backup in %s: check --store and --backup. raft-node backups lists the folders"
               .formatted(store.describe(), BackupFolder.of(name)));
     }
     return backups;

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.node.TestNode;
+import sys.storage.raft.node.backup.encryption.TestKey;
 import sys.storage.raft.node.testing.Http;
 import sys.storage.raft.node.testing.TestCluster;
 
@@ -37,17 +39,20 @@ class BackupTest {
     this.store = program.store();
   }
 
-  private String send(int expected, TestNode to, String backup) throws IOException {
-    return program.run(
-        expected,
-        List.of(
-            "send-backup",
-            "--backup=" + backup,
-            "--member=" + to.adminUri(),
-            "--member-name=" + to.id().name(),
-            "--incarnation=" + to.id().incarnation(),
-            "--cluster-id=" + NEW,
-            "--operator-epoch=3"));
+  private String send(int expected, TestNode to, String backup, String... options)
+      throws IOException {
+    var words =
+        new ArrayList<>(
+            List.of(
+                "send-backup",
+                "--backup=" + backup,
+                "--member=" + to.adminUri(),
+                "--member-name=" + to.id().name(),
+                "--incarnation=" + to.id().incarnation(),
+                "--cluster-id=" + NEW,
+                "--operator-epoch=3"));
+    words.addAll(List.of(options));
+    return program.run(expected, words);
   }
 
   private static void write(TestNode node, String key) throws Exception {
@@ -92,6 +97,19 @@ class BackupTest {
         assertThat(status(restored).revision()).isGreaterThan(revision + 1);
         send(0, restored, name); // Whoever was killed before it could tell begins again.
       }
+    }
+  }
+
+  @Test
+  void aRestoreWithAKeyNamesAFileThatWasNotEncrypted() throws Exception {
+    try (var cluster = TestCluster.of(directory.resolve("old"), 1);
+        TestNode blank =
+            TestNode.start(
+                "n9", directory.resolve("new"), TestNode.options(), new TestNode.Addresses())) {
+      program.backup(0, cluster, "monday", "1");
+      Path key = Files.writeString(directory.resolve("key.txt"), TestKey.generate().text());
+      assertThat(send(0, blank, "demo-11111111/monday", "--key-file=" + key))
+          .contains("demo-11111111/monday was not encrypted");
     }
   }
 

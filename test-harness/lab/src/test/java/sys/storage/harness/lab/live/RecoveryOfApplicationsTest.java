@@ -6,7 +6,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static sys.storage.harness.patience.Eventually.await;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,7 +18,10 @@ import sys.storage.harness.lab.laboratory.Laboratory;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 
-/** A cluster with a minimal spec, an archive and a user is reinstalled and restored in each way. */
+/**
+ * A cluster with a minimal spec, an archive and a user is reinstalled, and restored to random
+ * targets of each kind. Each copy is compared with the writer's record.
+ */
 @Tag("cluster")
 @Tag("slow")
 @Live
@@ -39,8 +46,15 @@ class RecoveryOfApplicationsTest {
       spec: {cluster: shop, prefixes: [{prefix: k}]}
       """;
 
+  private static final int WRITES = 5;
+
+  private final SplittableRandom random = new SplittableRandom(Long.getLong("test.seed", 1));
+  private final List<Write> writes = new ArrayList<>();
   private final Laboratory laboratory;
   private final Clusters clusters;
+
+  /** A write, and a time at which it was the last one. */
+  private record Write(String value, String revision, Instant time) {}
 
   RecoveryOfApplicationsTest(Laboratory laboratory, Clusters clusters) {
     this.laboratory = laboratory;
@@ -56,6 +70,19 @@ class RecoveryOfApplicationsTest {
         laboratory.kubernetes().secrets().inNamespace("default").withName("till-raft-user");
     return SecretTexts.read(await().atMost(LIMIT).until(secret::get, Objects::nonNull), "password")
         .orElseThrow();
+  }
+
+  private Write write() {
+    String value = "value %d.".formatted(writes.size());
+    String revision =
+        raft(0, "etcdctl", "shop", "put", "k", value, "-w", "json")
+            .replaceAll("(?s).*\"revision\":(\\d+).*", "$1");
+    writes.add(new Write(value, revision, Instant.now()));
+    return writes.getLast();
+  }
+
+  private Write anyWrite() {
+    return writes.get(random.nextInt(writes.size()));
   }
 
   private void install(TestCluster shop) {
@@ -95,15 +122,20 @@ class RecoveryOfApplicationsTest {
             .kubernetes()
             .resources(RaftBackup.class)
             .inNamespace("default")
-            .withName("monday")
-            .delete());
+            .list()
+            .getItems()
+            .stream()
+            .filter(it -> it.getSpec().cluster().equals("shop"))
+            .forEach(it -> laboratory.kubernetes().resource(it).delete()));
     install(shop);
     String password = password();
-    raft(0, "etcdctl", "shop", "put", "k", "in the backup");
-    assertThat(raft(0, "backup", "shop", "monday")).contains("monday.snapshot");
-    String revision =
-        raft(0, "etcdctl", "shop", "put", "k", "before the accident", "-w", "json")
-            .replaceAll("(?s).*\"revision\":(\\d+).*", "$1");
+    int saved = random.nextInt(WRITES);
+    for (int i = 0; i < WRITES; i++) {
+      write();
+      if (i == saved) {
+        assertThat(raft(0, "backup", "shop", "monday")).contains("monday.snapshot");
+      }
+    }
 
     shop.cluster().deleteResource();
     laboratory.kubernetes().resource(USER).delete();
@@ -115,16 +147,21 @@ class RecoveryOfApplicationsTest {
                 == null);
     install(shop);
     assertThat(password()).isEqualTo(password);
-    raft(0, "etcdctl", "shop", "put", "k", "the last write");
+    Write last = write();
     volume.awaitCopyOf(shop);
-    assertThat(volume.backups()).as("the archive has not begun anew").hasSize(2);
+    assertThat(volume.backups())
+        .as("the archive's base, the first RaftBackup and monday")
+        .hasSize(3);
     assertThat(raft(0, "backups", "shop")).contains("monday").containsOnlyOnce("Any time from");
 
-    assertThat(restore("latest")).contains("the last write");
-    assertThat(restore("earlier", "--revision", revision))
-        .contains("before the accident", "etcd revision " + revision);
+    assertThat(restore("latest")).contains(last.value());
+    Write numbered = anyWrite();
+    assertThat(restore("numbered", "--revision", numbered.revision()))
+        .contains(numbered.value(), "etcd revision " + numbered.revision());
+    Write timed = writes.get(random.nextInt(WRITES));
+    assertThat(restore("timed", "--time=" + timed.time())).contains(timed.value());
     assertThat(restore("saved", "--backup=monday"))
-        .contains("in the backup", "later writes, until");
+        .contains(writes.get(saved).value(), "later writes, until");
     var never = new TestCluster(laboratory, "never");
     clusters.afterwards(never::close);
     assertThat(raft(1, "restore", "shop", "never", "--time=2100-01-01T00:00:00Z", "--apply"))
