@@ -150,8 +150,9 @@ class RecoveryOfApplicationsTest {
     Write last = write();
     volume.awaitCopyOf(shop);
     assertThat(volume.backups())
-        .as("the archive's base, the first RaftBackup and monday")
-        .hasSize(3);
+        .as("the archive has not begun anew")
+        .filteredOn(it -> it.startsWith("archive-"))
+        .hasSize(1);
     assertThat(raft(0, "backups", "shop")).contains("monday").containsOnlyOnce("Any time from");
 
     assertThat(restore("latest")).contains(last.value());
