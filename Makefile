@@ -320,7 +320,7 @@ test-etcd: SEQUENCES = 1000
 test-etcd: build ## send the same commands and random requests to etcd and to a RaftCluster, and compare the responses: ETCD_BIN=FILE with etcdctl in the same directory, SEQUENCES=n, ETCD_SEED=x to repeat
 	@[ -n "$(ETCD_BIN)" ] || { echo "test-etcd: set ETCD_BIN to the path of an etcd binary, version 3.6 or later" >&2; exit 2; }
 	@$(TESTS) --report '^etcd: ' -pl raft-node/server -am -Dgroups=etcd -Dexcluded.groups=real \
-	  -Dtest='EtcdSequencesTest,RealEtcdLinkTest,CertificateDirectoriesTest,AuthComparisonTest,EtcdRestorationTest,EtcdExportTest,Etcdctl*Test,GatewayComparisonTest,CoordinationTest' \
+	  -Dtest='EtcdSequencesTest,LimitsTest,RealEtcdLinkTest,CertificateDirectoriesTest,AuthComparisonTest,EtcdRestorationTest,EtcdExportTest,Etcdctl*Test,GatewayComparisonTest,CoordinationTest' \
 	  -Detcd.bin='$(call absolute,$(ETCD_BIN))' -Detcd.sequences=$(SEQUENCES) -Detcd.seed=$(or $(ETCD_SEED),$(SEED),1)
 
 .PHONY: test-etcd-common

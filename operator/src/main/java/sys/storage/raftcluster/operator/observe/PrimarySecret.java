@@ -1,11 +1,13 @@
 package sys.storage.raftcluster.operator.observe;
 
 import io.fabric8.kubernetes.api.model.Secret;
+import java.util.List;
 import java.util.Optional;
 import sys.storage.raft.client.Login;
 import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.client.admin.PrimaryKind;
 import sys.storage.raft.client.admin.PromotionMode;
+import sys.storage.raft.client.settings.UserText;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.ReplicaOfSpec;
 import sys.storage.raftcluster.operator.workload.Digest;
@@ -76,6 +78,14 @@ public final class PrimarySecret {
   }
 
   private static Optional<String> defect(Secret secret) {
+    try {
+      List.of("username", "password")
+          .forEach(key ->
+              SecretTexts.line(secret, key)
+                  .ifPresent(text -> UserText.checked("has a %s that".formatted(key), text)));
+    } catch (IllegalArgumentException e) {
+      return Optional.ofNullable(e.getMessage());
+    }
     Optional<String> user = SecretTexts.line(secret, "username");
     boolean certified = text(secret, "tls.crt").isPresent();
     if (user.isPresent() != SecretTexts.line(secret, "password").isPresent()) {

@@ -1,19 +1,13 @@
 package sys.storage.raftcluster.operator.observe;
 
 import io.fabric8.kubernetes.api.model.Secret;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import sys.storage.raft.client.settings.UserText;
 import sys.storage.raftcluster.api.PasswordSecret;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 
 /** Reads a password from a Secret. */
 public final class SecretPassword {
-  /** The length of the longest password. Bcrypt would ignore further bytes. */
-  private static final int MAX_BYTES = 72;
-
-  /** What a decoder puts in place of bytes that are not UTF-8. */
-  private static final int REPLACEMENT_CHARACTER = 0xFFFD;
-
   private SecretPassword() {}
 
   /** Returns the password, or why there is none. The explanation never quotes the Secret. */
@@ -28,14 +22,11 @@ public final class SecretPassword {
       return unusable(
           field, source, "has no password under the key %s: add one".formatted(source.key()));
     }
-    if (text.indexOf(REPLACEMENT_CHARACTER) >= 0) {
-      return unusable(field, source, "has a password that is not UTF-8: use text");
+    try {
+      return new LookupResult.Value<>(UserText.password("has a password that", text));
+    } catch (IllegalArgumentException e) {
+      return unusable(field, source, String.valueOf(e.getMessage()));
     }
-    if (text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
-      return unusable(
-          field, source, "has a password of over %d bytes: shorten it".formatted(MAX_BYTES));
-    }
-    return new LookupResult.Value<>(text);
   }
 
   private static LookupResult<String> unusable(String field, PasswordSecret source, String defect) {

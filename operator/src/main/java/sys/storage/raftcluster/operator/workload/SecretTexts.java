@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import sys.storage.raft.client.settings.UserText;
 
 /** Reads, encodes and compares the text values of a Secret. */
 public final class SecretTexts {
@@ -17,7 +18,7 @@ public final class SecretTexts {
     try {
       return Optional.ofNullable(secret.getData())
           .map(data -> data.get(key))
-          .map(value -> new String(Base64.getDecoder().decode(value), UTF_8));
+          .map(value -> UserText.decode(Base64.getDecoder().decode(value)));
     } catch (IllegalArgumentException e) {
       return Optional.empty(); // Not expected, because the API server accepts only Base64.
     }
@@ -29,9 +30,7 @@ public final class SecretTexts {
 
   /** Reads a value and drops the trailing newline that a file or {@code echo} usually adds. */
   public static Optional<String> line(Secret secret, String key) {
-    return read(secret, key)
-        .map(text -> text.replaceFirst("\\r?\\n\\z", ""))
-        .filter(text -> !text.isEmpty());
+    return read(secret, key).map(UserText::withoutLineEnds).filter(text -> !text.isEmpty());
   }
 
   /** Describes how two Secrets differ, without revealing a value. */

@@ -58,6 +58,7 @@ import sys.storage.raft.node.remedy.Remedy;
 import sys.storage.raft.node.settings.EnvironmentVariables;
 import sys.storage.raft.node.settings.Exposure;
 import sys.storage.raft.node.settings.NodeSettings;
+import sys.storage.raft.node.settings.PathArguments;
 import sys.storage.raft.node.settings.PeerHosts;
 import sys.storage.raft.node.settings.Printable;
 import sys.storage.raft.node.state.read.LongReads;
@@ -201,6 +202,10 @@ public final class Main implements Callable<Integer> {
 
   private static CommandLine configured(CommandLine commandLine) {
     new EnvironmentVariables(System.getenv()).ignoreServices(commandLine);
+    commandLine.setExecutionStrategy(parsed -> {
+      PathArguments.check(parsed);
+      return new CommandLine.RunLast().execute(parsed);
+    });
     commandLine.setParameterExceptionHandler((wrong, _) -> {
       CommandSpec failed = wrong.getCommandLine().getCommandSpec();
       String variables =
@@ -227,6 +232,7 @@ public final class Main implements Callable<Integer> {
           ImageDefaults.adjustSingleMember(settings, this::isGiven);
         }
       }
+      new EnvironmentVariables(System.getenv()).checkNames();
       settings.inImage = IN_IMAGE;
       settings.check();
       settings.readRootPassword(System.getenv());

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import picocli.CommandLine.Option;
 import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.admin.RootPassword;
+import sys.storage.raft.client.settings.UserText;
 
 /** The options with which a command proves to the members that it may call their admin API. */
 public final class AdminSecretOptions {
@@ -35,6 +36,6 @@ public final class AdminSecretOptions {
         ? RootPassword.find(rootPassword, System.getenv())
             .map(RootPassword::asSecret)
             .orElse(AdminSecrets.NONE)
-        : AdminSecrets.of(Files.readString(Path.of(secrets)));
+        : AdminSecrets.of(UserText.decode(Files.readAllBytes(Path.of(secrets))));
   }
 }

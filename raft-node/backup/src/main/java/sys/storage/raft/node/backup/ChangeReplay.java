@@ -48,7 +48,7 @@ record ChangeReplay(KeyValueState state, ChangeQuery query, ChangeQuery.Listener
       }
     } catch (EtcdFailure _) {
       listener.gap(
-          "The log does not list the changes of revisions %d to %d. That happens when a standby loads a snapshot or is promoted."
+          "The log does not list the changes of revisions %d to %d. That happens when a standby loads a snapshot or is promoted, or if the memory is too small for a large deletion."
               .formatted(first, newest()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

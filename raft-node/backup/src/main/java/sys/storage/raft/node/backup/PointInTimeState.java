@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.backup.store.BackupStore;
 import sys.storage.raft.node.export.LogMark;
+import sys.storage.raft.node.memory.ProcessLimits;
 import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
 import sys.storage.raft.node.snapshot.ProgressListener;
 import sys.storage.raft.node.snapshot.StandaloneSnapshotFiles;
@@ -22,6 +23,8 @@ import sys.storage.raft.node.standby.StandbyFiles;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.history.HistoryPins;
+import sys.storage.raft.node.state.history.HistoryRetention;
 import sys.storage.raft.node.state.standby.DivergedWrites;
 import sys.storage.raft.node.state.standby.StandbyStorage;
 
@@ -66,7 +69,12 @@ public final class PointInTimeState implements AutoCloseable {
 
   private PointInTimeState(
       BackupStore store, PointInTimeOptions moment, Manifest backup, Path directory) {
-    this.state = new KeyValueState(HistoryLimits.DEFAULTS, new Spools(directory));
+    this.state =
+        new KeyValueState(
+            HistoryLimits.DEFAULTS,
+            new Spools(directory),
+            HistoryPins.Limits.ofOneReader(ProcessLimits.ofThisProcess().stateBytes()),
+            HistoryRetention.NONE);
     this.store = store;
     this.moment = moment;
     this.backup = backup;

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.node.backup.store.BackupStore;
+import sys.storage.raft.node.disk.DiskTrouble;
 import sys.storage.raft.node.state.read.StateHash;
 
 /**
@@ -51,7 +52,7 @@ final class TrialRestore {
         try (OutputStream file = Files.newOutputStream(blank.arrivingBackup())) {
           stored.read((_, part) -> file.write(part));
         }
-        blank.restore(UUID.randomUUID());
+        restore(blank, stored);
         revision = blank.restoredRevision();
       }
       try (TrialMember member = TrialMember.start(trial.data())) {
@@ -59,6 +60,16 @@ final class TrialRestore {
         member.awaitLeadership();
         return new Found(revision, member.keys(), compared, stored.isUnconfirmed());
       }
+    }
+  }
+
+  /** An error names the user's file instead of its temporary copy. */
+  private static void restore(TrialMember blank, StoredBackup stored) throws IOException {
+    try {
+      blank.restore(UUID.randomUUID());
+    } catch (IOException e) {
+      throw new IOException(
+          DiskTrouble.of(e).replace(blank.arrivingBackup().toString(), stored.file()), e);
     }
   }
 

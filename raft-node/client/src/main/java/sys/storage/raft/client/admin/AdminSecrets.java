@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.regex.Pattern;
+import sys.storage.raft.client.settings.UserText;
 
 /**
  * The secrets that grant access to a member's admin API. A caller presents one of them. There are
@@ -45,7 +46,12 @@ public record AdminSecrets(List<String> values) {
    */
   public static AdminSecrets of(String lines) {
     return new AdminSecrets(
-        lines.lines().map(String::strip).filter(line -> !line.isEmpty()).toList());
+        UserText.checked("the list of admin secrets", lines)
+            .lines()
+            .map(String::strip)
+            .filter(line -> !line.isEmpty())
+            .map(line -> UserText.unquoted("an admin secret", line))
+            .toList());
   }
 
   /** Returns whether the text is one of the secrets. The comparison takes constant time. */

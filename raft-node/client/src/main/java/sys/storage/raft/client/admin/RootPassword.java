@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import sys.storage.raft.client.settings.UserText;
 
 /**
  * The password of the user root, as a member or a command gets it outside Kubernetes. It doubles as
@@ -18,9 +19,6 @@ public record RootPassword(String text) {
 
   /** Has no flag, because other users of a machine can read its command lines. */
   public static final String VARIABLE = "RAFT_ROOT_PASSWORD";
-
-  /** Bcrypt would ignore further bytes. */
-  private static final int MAX_BYTES = 72;
 
   private static final String SECRET_PREFIX = "root-password.";
 
@@ -33,28 +31,24 @@ public record RootPassword(String text) {
   public static Optional<RootPassword> find(String file, Map<String, String> environment) {
     Optional<String> variable = Optional.ofNullable(environment.get(VARIABLE));
     if (file.isEmpty()) {
-      return variable.map(text -> checked(text, VARIABLE));
+      return variable.map(text -> checked(UserText.decode(text.getBytes(UTF_8)), VARIABLE));
     }
     if (variable.isPresent()) {
       throw new IllegalArgumentException(
           "both %s and --root-password-file are set: remove one of them".formatted(VARIABLE));
     }
     try {
-      return Optional.of(checked(Files.readString(Path.of(file)), "--root-password-file " + file));
+      return Optional.of(
+          checked(
+              UserText.decode(Files.readAllBytes(Path.of(file))), "--root-password-file " + file));
     } catch (IOException e) {
       throw new IllegalArgumentException(
-          "--root-password-file %s cannot be read as UTF-8 text: %s".formatted(file, e), e);
+          "--root-password-file %s cannot be read: %s".formatted(file, e), e);
     }
   }
 
   private static RootPassword checked(String content, String source) {
-    List<String> lines =
-        content.replaceFirst("^\uFEFF", "").lines().filter(it -> !it.isBlank()).toList();
-    if (lines.size() != 1 || lines.getFirst().getBytes(UTF_8).length > MAX_BYTES) {
-      throw new IllegalArgumentException(
-          "%s must be one line of 1 to %d bytes".formatted(source, MAX_BYTES));
-    }
-    return new RootPassword(lines.getFirst());
+    return new RootPassword(UserText.unquoted(source, UserText.password(source, content)));
   }
 
   /** Returns the password in the form of an admin secret. That form does not hide it. */

@@ -9,8 +9,9 @@ import java.util.Arrays;
  * <p>Logs and snapshots store these numbers, so a released number never changes. To add a level,
  * add a constant with the next number, and name its release in docs/operate/upgrade.md.
  *
- * <p>The releases 0.2.0 to 0.6.0 have the levels 10 to 14, in that order. Earlier builds have no
- * release number: commit 28b8301 has level 1, 9b0511d4 has level 4, and 8df3dd63 has level 8.
+ * <p>The releases 0.2.0 to 0.6.0 have the levels 10 to 14, in that order, and the next one has 15.
+ * Earlier builds have no release number: commit 28b8301 has level 1, 9b0511d4 has level 4, and
+ * 8df3dd63 has level 8.
  */
 public enum FeatureLevel {
   /** A client's session is protected from eviction for two minutes. */
@@ -71,7 +72,16 @@ public enum FeatureLevel {
   TENANTS(13),
 
   /** Leases and client sessions have holders, who share their limits fairly. */
-  HOLDERS(14);
+  HOLDERS(14),
+
+  /** A deletion of any size is one revision, and a range's bounds may follow the longest key. */
+  WHOLE_DELETIONS(15),
+
+  /** The log records for how long a lease has not been renewed since a change of leader. */
+  SILENT_LEASES(15),
+
+  /** A copy of etcd can record that a person accepts the loss of v2 keys. */
+  V2_KEYS_ACCEPTED(15);
 
   /** The highest level that this release supports. */
   public static final int HIGHEST =

@@ -19,6 +19,7 @@ import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import sys.storage.raft.client.settings.UserText;
 
 /** Lets a client trust a cluster's own certificate authority, which the JVM does not know. */
 public final class Authorities {
@@ -64,7 +65,7 @@ public final class Authorities {
   public static TrustManager[] trustManagers(InputStream pem)
       throws IOException, CertificateException {
     try {
-      String text = new String(pem.readAllBytes(), StandardCharsets.ISO_8859_1);
+      String text = UserText.decode(pem.readAllBytes(), StandardCharsets.ISO_8859_1);
       return trustManagers(Certificates.parse("the input", text), Optional.empty());
     } catch (UnusableFileException | GeneralSecurityException e) {
       throw new CertificateException(e.getMessage(), e);

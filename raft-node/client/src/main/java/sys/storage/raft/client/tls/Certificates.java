@@ -39,8 +39,10 @@ public final class Certificates {
             ? PemBlocks.in(text, label -> label.endsWith("CERTIFICATE") || label.equals("PKCS7"))
             : List.of(text.getBytes(ISO_8859_1));
     var found = new LinkedHashSet<X509Certificate>();
+    int number = 0;
     try {
       for (byte[] block : blocks) {
+        number++;
         CertificateFactory.getInstance("X.509")
             .generateCertificates(new ByteArrayInputStream(block))
             .forEach(certificate -> found.add((X509Certificate) certificate));
@@ -50,8 +52,11 @@ public final class Certificates {
       throw new UnusableFileException(
           file,
           Reason.INVALID,
-          "contains data that is not a certificate (%s): provide certificates in PEM format"
-              .formatted(UnusableFileException.detail(e)));
+          text.contains("-----BEGIN")
+              ? "contains data that is not a certificate (%s): remove or reissue certificate %d of %d"
+                  .formatted(UnusableFileException.detail(e), number, blocks.size())
+              : "contains data that is not a certificate (%s): provide certificates in PEM format, saved as UTF-8"
+                  .formatted(UnusableFileException.detail(e)));
     }
     if (found.isEmpty()) {
       throw new UnusableFileException(

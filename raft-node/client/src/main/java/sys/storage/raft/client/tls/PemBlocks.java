@@ -12,7 +12,10 @@ import java.util.regex.Pattern;
  */
 final class PemBlocks {
 
-  /** Only spaces or a byte order mark may precede a block, so a comment sign disables the block. */
+  /**
+   * Only spaces or, in joined files, a byte-order mark may precede a block, so a comment sign
+   * disables the block.
+   */
   private static final Pattern BLOCK =
       Pattern.compile(
           "(?md)(?:^[^!-~\\n]*+|(?<=\\r|-----))-----BEGIN ([A-Z0-9 ]++)-----"

@@ -2,6 +2,7 @@ package sys.storage.raft.node.admin;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -40,8 +41,13 @@ public record AlarmReport(
   }
 
   /** Of two different states, the one with less support has diverged. In a tie, either may have. */
-  private boolean hasDiverged(List<AlarmReport> all) {
+  boolean hasDiverged(List<AlarmReport> all) {
     return all.stream().anyMatch(other -> differsFrom(other) && support(all) <= other.support(all));
+  }
+
+  /** Whether the two members have a hash of the same index. */
+  boolean isComparableWith(AlarmReport other) {
+    return !Collections.disjoint(hashes.keySet(), other.hashes.keySet());
   }
 
   private long support(List<AlarmReport> all) {

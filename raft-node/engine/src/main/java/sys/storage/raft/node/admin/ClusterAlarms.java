@@ -83,10 +83,28 @@ public final class ClusterAlarms {
 
   private List<Alarm> judge() {
     return AlarmReport.judge(
-        Stream.concat(Stream.of(node.member().map(this::report)), reports.values().stream())
-            .flatMap(Optional::stream)
+        Stream.concat(node.member().map(this::report).stream(), ofOthers().stream())
             .sorted(Comparator.comparing(report -> report.member().name()))
             .toList());
+  }
+
+  private List<AlarmReport> ofOthers() {
+    return reports.values().stream().flatMap(Optional::stream).toList();
+  }
+
+  /**
+   * Returns whether this member's state differs from the others', or empty without a comparison.
+   */
+  CompletableFuture<Optional<Boolean>> hasDiverged(RaftMember member) {
+    return refresh()
+        .thenApply(_ -> {
+          AlarmReport own = report(member);
+          List<AlarmReport> others = ofOthers();
+          return reports.isEmpty() || others.stream().anyMatch(own::isComparableWith)
+              ? Optional.of(
+                  own.hasDiverged(Stream.concat(Stream.of(own), others.stream()).toList()))
+              : Optional.empty();
+        });
   }
 
   private synchronized CompletableFuture<Void> refresh() {

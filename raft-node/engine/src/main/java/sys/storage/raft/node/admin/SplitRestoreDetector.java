@@ -96,8 +96,8 @@ public final class SplitRestoreDetector {
             ? Optional.empty()
             : Optional.of(
                 ("%s was restored from a snapshot, and is not in one cluster with its former peers (%s),"
-                        + " so writes land in separate stores. Keep the data of one cluster, start the other"
-                        + " members with empty data directories, and run raft-node voters")
+                        + " so it serves no keys. Keep the data of one cluster, start the other"
+                        + " members with empty data directories, and run raft-node voters. If you want separate clusters, delete former-peers.json in the data directory")
                     .formatted(node.self().name(), String.join(", ", separate)));
     if (!found.equals(problem)) {
       found.ifPresent(text -> log.error("{}", text));

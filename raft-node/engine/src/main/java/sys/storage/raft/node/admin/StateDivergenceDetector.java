@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,14 +27,10 @@ public final class StateDivergenceDetector {
 
   private static final Logger log = LoggerFactory.getLogger(StateDivergenceDetector.class);
 
-  /** Without writes, only a member that restarts from a damaged snapshot can diverge. */
-  private static final int ROUNDS_PER_QUIET_COMPARISON = 12;
-
   private final RaftNode node;
   private final PeerReports reports;
   private final SafetyViolations violations;
-  private long appliedIndex;
-  private long quietRounds;
+  private final ComparisonRounds rounds = new ComparisonRounds();
 
   /** Answer of {@code GET /admin/state-hashes}. */
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -68,15 +63,10 @@ public final class StateDivergenceDetector {
 
   /** Returns whether this round should compare. Ask once in each round. Never blocks. */
   public boolean isDue() {
-    Optional<CoreStatus> leading =
-        node.member().map(RaftMember::status).filter(it -> it.role() == Role.LEADER);
-    if (leading.isEmpty()) {
-      return false;
-    }
-    quietRounds = leading.get().appliedIndex() == appliedIndex ? quietRounds + 1 : 0;
-    appliedIndex = leading.get().appliedIndex();
-    // The second round includes followers that had not executed the last write in the first.
-    return quietRounds < 2 || quietRounds % ROUNDS_PER_QUIET_COMPARISON == 0;
+    return node.member()
+        .map(RaftMember::status)
+        .filter(it -> it.role() == Role.LEADER && rounds.isDue(it.appliedIndex()))
+        .isPresent();
   }
 
   /** Blocks while it asks the other members. */

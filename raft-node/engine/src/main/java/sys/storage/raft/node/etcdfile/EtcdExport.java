@@ -8,7 +8,9 @@ import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
 import sys.storage.raft.node.snapshot.ProgressListener;
 import sys.storage.raft.node.snapshot.SavedSnapshotReader;
@@ -18,6 +20,7 @@ import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.format.SnapshotBody;
 import sys.storage.raft.node.state.history.HistoryRecord;
 import sys.storage.raft.node.state.quota.Quota;
+import sys.storage.raft.node.state.settings.SkippedRevisions;
 
 /**
  * Converts a saved snapshot into a file that etcd 3.4 and later can restore. The memory needed does
@@ -36,8 +39,7 @@ public final class EtcdExport {
   /**
    * What a new file holds. The revisions are in etcd's numbering.
    *
-   * @param revision the revision at which etcd starts: that of the source, or the next one if the
-   *     source has no history at all
+   * @param revision the revision at which etcd starts
    * @param firstWatched etcd cancels a watch from an earlier revision as compacted
    */
   public record Contents(
@@ -52,15 +54,18 @@ public final class EtcdExport {
   /**
    * Converts a snapshot of a RaftCluster. Temporary files go into the directory of the target.
    *
+   * @param writtenUntil until when the cluster may have made revisions, which etcd must skip; empty
+   *     if it made none after the snapshot
    * @throws IOException when the source is damaged, or the target exists or cannot be written
    */
-  public static Contents convert(Path source, Path target, ProgressListener progress)
+  public static Contents convert(
+      Path source, Path target, Optional<Instant> writtenUntil, ProgressListener progress)
       throws IOException {
     try (var pending = new PendingEtcdSnapshot(target);
         DataInputStream body = SavedSnapshotReader.openBody(source, progress);
         var scratch = new ScratchFile(pending.directory())) {
       SnapshotBody.Head head = SnapshotBody.readHeadWithoutSessions(body);
-      var database = new Database(head, scratch);
+      var database = new Database(head, writtenUntil, scratch);
       SnapshotBody.scan(head, body, database);
       database.writeTo(new BoltWriter(pending.channel()), progress);
       pending.complete(progress);
@@ -107,13 +112,19 @@ public final class EtcdExport {
   private static final class Database implements SnapshotBody.Visitor {
     private final KeyBucketWriter versions;
     private final LeaseBucketWriter leases;
+    private final boolean keepsHistory;
 
     private Accounts accounts = Accounts.NONE;
     private long keys;
     private int quotas;
 
-    private Database(SnapshotBody.Head head, ScratchFile scratch) {
-      versions = new KeyBucketWriter(scratch, head.firstChanged(), head.revision());
+    private Database(SnapshotBody.Head head, Optional<Instant> writtenUntil, ScratchFile scratch) {
+      Optional<Long> skipped =
+          writtenUntil.map(time -> SkippedRevisions.lastUsedUntil(time, head.revision()));
+      keepsHistory = skipped.isEmpty();
+      versions =
+          new KeyBucketWriter(
+              scratch, skipped.orElse(head.firstChanged()), skipped.orElse(head.revision()));
       leases = new LeaseBucketWriter(scratch);
     }
 
@@ -134,7 +145,9 @@ public final class EtcdExport {
 
     @Override
     public void change(HistoryRecord change) throws IOException {
-      versions.add(change);
+      if (keepsHistory) {
+        versions.add(change);
+      }
     }
 
     @Override

@@ -68,6 +68,19 @@ public final class EtcdFile implements Closeable {
     }
   }
 
+  /**
+   * Refuses a file without a hash, which is a copy of etcd's database and no snapshot.
+   *
+   * @param insisting how the user can accept the file
+   */
+  public static void requireHash(Path path, String insisting) throws IOException {
+    if (!EtcdctlSnapshotFormat.hasHash(path)) {
+      throw new IOException(
+          "%s has no checksum, so it is packed, cut off, or a copy of etcd's member/snap/db. Unpack it if it is packed. A copy may lack acknowledged writes, which are only in etcd's log: start etcd, and run etcdctl snapshot save. If that is impossible, %s"
+              .formatted(path, insisting));
+    }
+  }
+
   /** Opens the file, and indexes as much history as a member can keep in {@code historyBytes}. */
   static EtcdFile open(Path path, long historyBytes, ProgressListener progress) throws IOException {
     if (EtcdctlSnapshotFormat.hasHash(path)) {

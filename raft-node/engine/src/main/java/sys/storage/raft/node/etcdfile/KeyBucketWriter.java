@@ -8,6 +8,7 @@ import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Optional;
 import sys.storage.raft.node.snapshot.ProgressListener;
 import sys.storage.raft.node.state.command.Key;
@@ -23,18 +24,23 @@ import sys.storage.raft.node.state.history.HistoryRecord;
  * comes later: with the key's next change, or among the keys. A first sort, by revision and key,
  * brings each put next to its version. A second sort restores the order of the writes. The values
  * wait in the scratch file meanwhile. The fields and records are in etcd's numbering.
+ *
+ * <p>etcd can lose a key that one revision both deletes and writes, when it compacts at that
+ * revision and restarts. The history therefore begins after the last revision that changes a key
+ * twice.
  */
 final class KeyBucketWriter {
 
   private static final byte PUT = 0;
   private static final byte VERSION = 1;
   private static final byte TOMBSTONE = 2;
+  private static final long LIVE = Long.MAX_VALUE;
 
   private final ScratchFile scratch;
   private final ExternalSort byKey;
   private final ExternalSort byWrite;
-  private final long firstChanged;
-  private final long revision;
+  private final long lastChanged;
+  private long firstChanged;
   private long sequence;
   private long newestItem = EtcdRevisions.FIRST;
 
@@ -43,13 +49,20 @@ final class KeyBucketWriter {
    *
    * @param sequence the order of arrival
    * @param position the position of etcd's record in the scratch file
+   * @param until only a history that has this revision needs the record
    */
-  private record Item(long revision, long sequence, byte kind, long position, int length) {
-    private static final int BYTES = 3 * Long.BYTES + 1 + Integer.BYTES;
+  private record Item(
+      long revision, long sequence, byte kind, long position, int length, long until) {
+    private static final int BYTES = 4 * Long.BYTES + 1 + Integer.BYTES;
 
     private byte[] encode() {
       ByteBuffer out = ByteBuffer.allocate(BYTES);
-      out.putLong(revision).putLong(sequence).put(kind).putLong(position).putInt(length);
+      out.putLong(revision)
+          .putLong(sequence)
+          .put(kind)
+          .putLong(position)
+          .putInt(length)
+          .putLong(until);
       return out.array();
     }
 
@@ -61,7 +74,8 @@ final class KeyBucketWriter {
 
     private static Item atEndOf(byte[] encoded) {
       ByteBuffer in = ByteBuffer.wrap(encoded, encoded.length - BYTES, BYTES);
-      return new Item(in.getLong(), in.getLong(), in.get(), in.getLong(), in.getInt());
+      return new Item(
+          in.getLong(), in.getLong(), in.get(), in.getLong(), in.getInt(), in.getLong());
     }
   }
 
@@ -72,7 +86,7 @@ final class KeyBucketWriter {
     this.byWrite = new ExternalSort(scratch);
     // A history that begins with the first write is complete from the empty store on.
     this.firstChanged = first <= 1 ? EtcdRevisions.FIRST : EtcdRevisions.toEtcd(first);
-    this.revision = Math.max(EtcdRevisions.toEtcd(last), firstChanged);
+    this.lastChanged = EtcdRevisions.toEtcd(last);
   }
 
   /** Returns the first revision from which etcd will let a watch start. */
@@ -86,24 +100,28 @@ final class KeyBucketWriter {
    * an empty revision is added.
    */
   long revision() {
-    return revision;
+    return Math.max(lastChanged, firstChanged);
   }
 
   void add(HistoryRecord change) throws IOException {
-    if (change.before().isPresent()) {
-      add(change.before().get());
-    }
     long etcdRevision = EtcdRevisions.toEtcd(change.revision());
-    if (change.deletion()) {
-      addTombstone(etcdRevision, ByteString.copyFrom(change.key().bytes()));
-    } else {
-      byKey.add(store(etcdRevision, PUT, new byte[0]).encodeAfter(change.key()));
+    if (change.before().isPresent()) {
+      add(change.before().get(), etcdRevision);
     }
+    Item item =
+        change.deletion()
+            ? tombstone(etcdRevision, ByteString.copyFrom(change.key().bytes()))
+            : store(etcdRevision, PUT, new byte[0], etcdRevision);
+    byKey.add(item.encodeAfter(change.key()));
   }
 
-  void add(KeyValue version) throws IOException {
+  void add(KeyValue live) throws IOException {
+    add(live, LIVE);
+  }
+
+  private void add(KeyValue version, long replacedAt) throws IOException {
     var record = EtcdRangeReader.message(version);
-    Item item = store(record.getModRevision(), VERSION, record.toByteArray());
+    Item item = store(record.getModRevision(), VERSION, record.toByteArray(), replacedAt);
     if (item.revision < firstChanged) {
       byWrite.add(item.encode());
     } else {
@@ -111,13 +129,13 @@ final class KeyBucketWriter {
     }
   }
 
-  private void addTombstone(long etcdRevision, ByteString key) throws IOException {
+  private Item tombstone(long etcdRevision, ByteString key) throws IOException {
     var record = sys.storage.raft.etcd.api.KeyValue.newBuilder().setKey(key).build();
-    byWrite.add(store(etcdRevision, TOMBSTONE, record.toByteArray()).encode());
+    return store(etcdRevision, TOMBSTONE, record.toByteArray(), etcdRevision);
   }
 
-  private Item store(long etcdRevision, byte kind, byte[] record) throws IOException {
-    var item = new Item(etcdRevision, sequence++, kind, scratch.size(), record.length);
+  private Item store(long etcdRevision, byte kind, byte[] record, long until) throws IOException {
+    var item = new Item(etcdRevision, sequence++, kind, scratch.size(), record.length, until);
     scratch.append(record);
     newestItem = Math.max(newestItem, etcdRevision);
     return item;
@@ -125,14 +143,14 @@ final class KeyBucketWriter {
 
   /** Writes the records, and the revision up to which etcd must treat them as compacted. */
   void writeTo(BoltWriter file, ProgressListener progress) throws IOException {
-    if (newestItem < revision) {
-      // etcdutl reports and bumps the revision of the last record. No client sees the empty key.
-      addTombstone(revision, ByteString.EMPTY);
-    }
     var pairing = new Pairing(progress);
     byKey.drain(pairing);
     if (pairing.put.isPresent()) {
       throw contradiction(pairing.put.get());
+    }
+    if (newestItem < revision()) {
+      // etcdutl reports and bumps the revision of the last record. No client sees the empty key.
+      byWrite.add(tombstone(revision(), ByteString.EMPTY).encode());
     }
     byWrite.drain(new Numbering(file.bucket("key"), progress));
     BoltWriter.Tree meta = file.bucket("meta");
@@ -157,6 +175,7 @@ final class KeyBucketWriter {
   private final class Pairing implements ExternalSort.Sink {
     private final ProgressListener progress;
     private Optional<Item> put = Optional.empty();
+    private byte[] lastChange = new byte[Item.BYTES];
     private long done;
 
     private Pairing(ProgressListener progress) {
@@ -166,11 +185,26 @@ final class KeyBucketWriter {
     @Override
     public void add(byte[] record) throws IOException {
       Item item = Item.atEndOf(record);
-      if (item.kind == PUT && put.isEmpty()) {
+      if (item.kind != VERSION) {
+        if (Arrays.equals(
+            record, 0, record.length - Item.BYTES, lastChange, 0, lastChange.length - Item.BYTES)) {
+          firstChanged = item.revision + 1;
+        }
+        lastChange = record;
+      }
+      if (item.kind == TOMBSTONE && put.isEmpty()) {
+        byWrite.add(item.encode());
+      } else if (item.kind == PUT && put.isEmpty()) {
         put = Optional.of(item);
       } else if (item.kind == VERSION && put.isPresent() && put.get().revision == item.revision) {
         byWrite.add(
-            new Item(item.revision, put.get().sequence, VERSION, item.position, item.length)
+            new Item(
+                    item.revision,
+                    put.get().sequence,
+                    VERSION,
+                    item.position,
+                    item.length,
+                    item.until)
                 .encode());
         put = Optional.empty();
       } else {
@@ -196,13 +230,16 @@ final class KeyBucketWriter {
     @Override
     public void add(byte[] record) throws IOException {
       Item item = Item.atEndOf(record);
+      progress.at("writing the keys", ++done, byWrite.size());
+      if (item.until < firstChanged) {
+        return;
+      }
       subRevision = item.revision == current ? subRevision + 1 : 0;
       current = item.revision;
       byte[] name = name(current, subRevision);
       bucket.put(
           item.kind == TOMBSTONE ? Bytes.concat(name, new byte[] {'t'}) : name,
           scratch.read(item.position, item.length));
-      progress.at("writing the keys", ++done, byWrite.size());
     }
   }
 }

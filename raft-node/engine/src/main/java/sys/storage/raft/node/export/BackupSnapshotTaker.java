@@ -2,6 +2,7 @@ package sys.storage.raft.node.export;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -39,11 +40,28 @@ public final class BackupSnapshotTaker {
    */
   public static ExportedSnapshot take(Store store, int mebibytesPerSecond, Duration patience)
       throws InterruptedException {
-    boolean confirmed = awaitNewest(store, patience);
+    boolean confirmed = isConfirmed(store, patience);
     if (!confirmed) {
       log.warn(
           "no majority confirms that this member is up to date: the backup may lack acknowledged writes");
     }
+    return save(store, mebibytesPerSecond, confirmed);
+  }
+
+  /** Saves a snapshot at full speed, or returns empty if no majority confirms it in time. */
+  public static Optional<ExportedSnapshot> takeConfirmed(Store store, Duration patience)
+      throws InterruptedException {
+    return isConfirmed(store, patience)
+        ? Optional.of(save(store, TransferThrottle.UNLIMITED, true))
+        : Optional.empty();
+  }
+
+  private static boolean isConfirmed(Store store, Duration patience) throws InterruptedException {
+    return store.node().distrust().isEmpty() && awaitNewest(store, patience);
+  }
+
+  private static ExportedSnapshot save(Store store, int mebibytesPerSecond, boolean confirmed)
+      throws InterruptedException {
     try {
       return ExportedSnapshot.of(open(store.local(), mebibytesPerSecond), confirmed);
     } catch (IOException e) {

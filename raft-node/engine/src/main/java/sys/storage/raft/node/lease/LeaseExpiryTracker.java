@@ -11,8 +11,8 @@ import java.util.function.LongFunction;
 
 /**
  * The expiry times of leases, which the leader tracks on its own monotonic clock. Followers know
- * only that a lease was granted. A new leader therefore gives each lease its full TTL again, so
- * that no lease expires early. Thread-safe.
+ * only that a lease was granted. So that no lease expires early, a new leader gives each its full
+ * TTL again, less the silence that the log proves. Thread-safe.
  */
 final class LeaseExpiryTracker {
 
@@ -40,11 +40,11 @@ final class LeaseExpiryTracker {
    * @param seconds the granted TTL
    * @param nanos the expiry time, on the clock of {@link #withoutPauses}
    * @param over whether the lease has expired and is being revoked, so that it cannot be renewed
+   * @param promised whether this leader has granted or renewed the lease
    */
-  private record Deadline(long id, long seconds, long nanos, boolean over) {
-
-    static Deadline after(long id, long seconds, long now) {
-      return new Deadline(id, seconds, now + seconds * SECOND, false);
+  private record Deadline(long id, long seconds, long nanos, boolean over, boolean promised) {
+    static Deadline after(long id, long seconds, long now, boolean promised) {
+      return new Deadline(id, seconds, now + seconds * SECOND, false, promised);
     }
 
     /** Compares by the difference of the times, because the clock may overflow. */
@@ -53,7 +53,7 @@ final class LeaseExpiryTracker {
     }
 
     Deadline expired() {
-      return new Deadline(id, seconds, nanos, true);
+      return new Deadline(id, seconds, nanos, true, promised);
     }
 
     boolean isDue(long now) {
@@ -109,7 +109,25 @@ final class LeaseExpiryTracker {
       deadlines.remove(id);
     } else if (deadlines.get(id).filter(it -> it.seconds() == seconds.getAsLong()).isEmpty()) {
       // A different TTL means that a new lease has since been granted with the same id.
-      deadlines.put(id, Deadline.after(id, seconds.getAsLong(), withoutPauses(now)));
+      deadlines.put(id, Deadline.after(id, seconds.getAsLong(), withoutPauses(now), false));
+    }
+  }
+
+  /**
+   * Counts the TTL of a lease from the start of its silence, unless this leader has heard of it.
+   */
+  synchronized void shorten(long id, long silentNanos, long leading, long now) {
+    enter(leading, now);
+    OptionalLong seconds = secondsOf.apply(id);
+    if (leading == term && seconds.isPresent()) {
+      var earlier =
+          Deadline.after(id, seconds.getAsLong(), withoutPauses(now) - silentNanos, false);
+      if (deadlines
+          .get(id)
+          .filter(it -> it.promised() || it.over() || it.compare(earlier) < 0)
+          .isEmpty()) {
+        deadlines.put(id, earlier);
+      }
     }
   }
 
@@ -169,7 +187,7 @@ final class LeaseExpiryTracker {
     if (known.isPresent() && known.get().over()) {
       return false;
     }
-    deadlines.put(id, Deadline.after(id, seconds, withoutPauses(now)));
+    deadlines.put(id, Deadline.after(id, seconds, withoutPauses(now), true));
     return true;
   }
 
@@ -203,7 +221,8 @@ final class LeaseExpiryTracker {
    */
   synchronized void granted(long id, OptionalLong seconds, long now) {
     uncertain.remove(id);
-    seconds.ifPresent(whole -> deadlines.put(id, Deadline.after(id, whole, withoutPauses(now))));
+    seconds.ifPresent(
+        whole -> deadlines.put(id, Deadline.after(id, whole, withoutPauses(now), true)));
   }
 
   /** Sorts leases by expiry time. Leases that have no deadline on this member yet come last. */

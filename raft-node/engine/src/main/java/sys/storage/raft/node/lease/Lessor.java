@@ -17,12 +17,14 @@ import java.util.stream.Stream;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Reply;
 import sys.storage.raft.core.Role;
+import sys.storage.raft.etcd.api.LeaseSilenceRequest;
 import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.Scheduler;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.keyspace.LeaseJournal;
+import sys.storage.raft.node.state.keyspace.LeaseSilence;
 
 /**
  * Renews leases and revokes expired leases, while this member is the leader. Thread-safe. Only
@@ -57,6 +59,7 @@ public final class Lessor {
   private final Leases leases;
   private final Scheduler clock;
   private final LeaseExpiryTracker deadlines;
+  private final SilenceRecorder recorder;
 
   /**
    * The pending revocations by lease id, each with a future that completes when it ends. Prevents a
@@ -104,20 +107,40 @@ public final class Lessor {
 
     /** Proposes the revocation of a lease. The future completes when it is executed, or fails. */
     CompletableFuture<?> revoke(RaftMember leader, long id);
+
+    /** Returns the leases that were not renewed since a change of leader. Never blocks. */
+    LeaseSilence silence();
+
+    /** Proposes a change of {@link #silence}, and completes with whether it was executed. */
+    CompletableFuture<Boolean> record(RaftMember leader, LeaseSilenceRequest news);
   }
 
   public Lessor(Leases leases, Scheduler clock) {
     this.leases = leases;
     this.clock = clock;
     this.deadlines = new LeaseExpiryTracker(LOOK_NANOS, leases::secondsOf);
+    this.recorder = new SilenceRecorder(leases, clock, this::deductSilence);
+  }
+
+  /** Takes the time off the leases that have been silent under earlier leaders. */
+  private void deductSilence(RaftMember member, long term) {
+    long now = clock.nanos();
+    leases
+        .silence()
+        .millis()
+        .forEach(it ->
+            deadlines.shorten(
+                it.getKey(), TimeUnit.MILLISECONDS.toNanos(it.getValue()), term, now));
+    expire(member, nextBatch(now), term, now);
   }
 
   /** Starts a {@link #look} as a task of the scheduler, unless it would find nothing to do. */
   public void tick(RaftMember member) {
+    noteEtcd(member);
+    recorder.tick(member, expires(member));
     if (looking.get()) {
       return;
     }
-    noteEtcd(member);
     CoreStatus status = member.status();
     if (status.role() != Role.LEADER) {
       return;
@@ -155,7 +178,7 @@ public final class Lessor {
       // A revocation of an earlier term may wait for an index that an idle log never reaches.
       List.copyOf(ending.values()).forEach(revocation -> revocation.complete(false));
     }
-    if (member.admission().writeRefusal().isPresent() || etcdMayStillRenew()) {
+    if (!expires(member)) {
       // Track no deadlines while writes are refused, as in a standby cluster. Each lease then
       // starts with its full TTL when the standby is promoted.
       followed = LeaseJournal.Position.NONE;
@@ -168,6 +191,10 @@ public final class Lessor {
     long now = clock.nanos();
     deadlines.look(changed, term, now);
     expire(member, nextBatch(now), term, now);
+  }
+
+  private boolean expires(RaftMember member) {
+    return member.admission().writeRefusal().isEmpty() && !etcdMayStillRenew();
   }
 
   private boolean etcdMayStillRenew() {
@@ -291,7 +318,19 @@ public final class Lessor {
   public CompletableFuture<RenewalResult> renew(RaftMember member, long id, Executor starter) {
     // Confirm leadership first, because the new leader would never learn of a renewal that a
     // deposed leader accepted.
-    return member.read(false, starter).thenApply(reply -> renewed(member, reply, id));
+    return member
+        .read(false, starter)
+        .thenCompose(reply -> recorded(member, id, renewed(member, reply, id)));
+  }
+
+  /** The next leader would let a lease end early if the log still showed it as silent. */
+  private CompletableFuture<RenewalResult> recorded(
+      RaftMember member, long id, RenewalResult result) {
+    return result instanceof RenewalResult.Renewed && leases.silence().contains(id)
+        ? recorder
+            .renewed(member, id)
+            .thenApply(done -> done ? result : new RenewalResult.NotLeading())
+        : CompletableFuture.completedFuture(result);
   }
 
   private RenewalResult renewed(RaftMember member, Reply reply, long id) {

@@ -9,7 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.etcd.api.LeaseGrantRequest;
 import sys.storage.raft.etcd.api.LeaseRevokeRequest;
+import sys.storage.raft.etcd.api.LeaseSilenceRequest;
 import sys.storage.raft.etcd.api.LimitedGrantRequest;
+import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Caller;
@@ -17,6 +19,7 @@ import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.keyspace.LeaseJournal;
+import sys.storage.raft.node.state.keyspace.LeaseSilence;
 import sys.storage.raft.node.state.read.ReadableState;
 
 /** The leases of a {@link ReadableState}, which commands of the etcd API grant and revoke. */
@@ -94,9 +97,26 @@ public record StoredLeases(ReadableState state) implements Lessor.Leases {
   @Override
   public CompletableFuture<?> revoke(RaftMember leader, long id) {
     log.debug("lease {} has expired", Long.toHexString(id));
-    byte[] command =
+    return execute(
+        leader,
         EtcdCommand.encode(
-            EtcdCommand.Kind.LEASE_REVOKE, LeaseRevokeRequest.newBuilder().setID(id).build());
+            EtcdCommand.Kind.LEASE_REVOKE, LeaseRevokeRequest.newBuilder().setID(id).build()));
+  }
+
+  @Override
+  public LeaseSilence silence() {
+    return state.leaseSilence();
+  }
+
+  @Override
+  public CompletableFuture<Boolean> record(RaftMember leader, LeaseSilenceRequest news) {
+    return execute(leader, EtcdCommand.encode(EtcdCommand.Kind.LEASE_SILENCE, news))
+        .thenApply(result ->
+            result instanceof CommandResult.Executed(long _, byte[] reply)
+                && EtcdCommand.isDone(reply));
+  }
+
+  private CompletableFuture<CommandResult> execute(RaftMember leader, byte[] command) {
     return leader.executeForCluster(
         state.rights().accounts().enabled()
             ? CommandWithCaller.encode(Caller.CLUSTER, command)

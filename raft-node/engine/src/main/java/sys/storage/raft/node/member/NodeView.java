@@ -13,4 +13,7 @@ public interface NodeView {
 
   /** Describes the directory if no member may run on it. */
   Optional<InactiveData> inactive();
+
+  /** Returns why this member's keys must not be served, with the next step. Never blocks. */
+  Optional<String> distrust();
 }

@@ -50,6 +50,7 @@ public final class RaftNode implements NodeView, AutoCloseable {
   private boolean closed;
   private final CompletableFuture<RaftMember> activated = new CompletableFuture<>();
   private volatile Optional<RaftMember> member = Optional.empty();
+  private volatile Optional<String> distrust = Optional.empty();
   private volatile Optional<InactiveData> inactive = Optional.empty();
 
   /** The outcome of a bootstrap request. */
@@ -198,6 +199,7 @@ public final class RaftNode implements NodeView, AutoCloseable {
       var _ = restoration.restore(file, bytes, ProgressListener.UNSEEN);
       return;
     }
+    EtcdFile.requireHash(file, "add a checksum with raft-node export --skip-hash-check");
     try (EtcdFile etcd = EtcdFile.open(file, ProgressListener.UNSEEN)) {
       restoration.restore(etcd.state());
     }
@@ -280,6 +282,16 @@ public final class RaftNode implements NodeView, AutoCloseable {
   @Override
   public Optional<InactiveData> inactive() {
     return inactive;
+  }
+
+  @Override
+  public Optional<String> distrust() {
+    return distrust;
+  }
+
+  /** Sets why this member's keys must not be served, or that they may be served again. */
+  public void setDistrust(Optional<String> reason) {
+    distrust = reason;
   }
 
   /** The location (namespace) in which this node runs; empty if none is configured. */

@@ -133,12 +133,12 @@ public final class EtcdctlSnapshotFormat {
     return bytes;
   }
 
-  /** As {@link #check}, but without the hash, for a file whose bytes are known to be intact. */
+  /** Returns the length of the snapshot in a file whose bytes are known to be intact. */
   public static long snapshotBytes(Path file) throws IOException {
     long covered = Files.size(file) - HASH_BYTES;
-    if (covered < BLOCK_BYTES || !hasHash(file)) {
+    if (covered < BLOCK_BYTES || !hasHash(file) || !isOne(file)) {
       throw new IOException(
-          "%s is not a snapshot file, or is incomplete: it has %d bytes. Save a new snapshot: %s"
+          "%s is not a snapshot file, or is incomplete: it has %d bytes. If it is packed, as by zip, tar or gzip, unpack it first. Otherwise copy it again, or save a new one: %s"
               .formatted(file, Files.size(file), SAVE));
     }
     try (FileChannel channel = FileChannel.open(file)) {

@@ -44,6 +44,7 @@ import sys.storage.raft.node.state.history.HistoryRetention;
 import sys.storage.raft.node.state.history.Timeline;
 import sys.storage.raft.node.state.keyspace.Keyspace;
 import sys.storage.raft.node.state.keyspace.LeaseJournal;
+import sys.storage.raft.node.state.keyspace.LeaseSilence;
 import sys.storage.raft.node.state.keyspace.Leases;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.quota.Quotas;
@@ -308,15 +309,19 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
   }
 
   /**
-   * Reads a captured keyspace under the read lock. Fails if the keyspace has been replaced, or the
-   * pin has been released.
+   * Reads a captured keyspace under the read lock. Fails if the captured revision can no longer be
+   * read.
    */
-  <T> T reading(Keyspace captured, Optional<HistoryPins.Pin> pin, Supplier<T> read)
+  <T> T reading(Keyspace captured, long revision, Optional<HistoryPins.Pin> pin, Supplier<T> read)
       throws IOException {
     lock.lockRead();
     try {
       if (keyspace != captured) {
         throw new IOException("the state was replaced while its snapshot was being written");
+      }
+      if (keyspace.history().lastOmission() > revision) {
+        throw new IOException(
+            "a large deletion freed keys while their snapshot was being written: try again");
       }
       if (pin.filter(HistoryPins.Pin::isReleased).isPresent()) {
         throw new IOException(
@@ -571,9 +576,10 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
           boolean kept =
               from.revision() >= Math.min(first, pin.revision())
                   && from.revision() > keyspace.history().forgotten();
-          return kept
+          OptionalLong omission = keyspace.history().lastOmission(range, from.revision());
+          return kept && omission.isEmpty()
               ? ChangeReader.read(keyspace, range, from, maxBytes, withBefore)
-              : new ChangesResult.Compacted(first);
+              : new ChangesResult.Compacted(Math.max(first, omission.orElse(0) + 1));
         });
   }
 
@@ -657,6 +663,11 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
   @Override
   public List<Key> keysOfLease(long id, Optional<Key> after, int limit) {
     return read(() -> keyspace.leases().keysOf(id, after, limit));
+  }
+
+  @Override
+  public LeaseSilence leaseSilence() {
+    return summary.leases().silence();
   }
 
   @Override

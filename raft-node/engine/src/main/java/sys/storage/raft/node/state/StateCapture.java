@@ -20,6 +20,7 @@ import sys.storage.raft.node.state.history.HistoryRecord;
 import sys.storage.raft.node.state.history.RetainedHistory;
 import sys.storage.raft.node.state.keyspace.HistoryCompactor;
 import sys.storage.raft.node.state.keyspace.Keyspace;
+import sys.storage.raft.node.state.keyspace.LeaseSilence;
 import sys.storage.raft.node.state.keyspace.Leases;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.quota.Quota;
@@ -48,6 +49,7 @@ public final class StateCapture implements StateMachine.Capture {
   private final Accounts accounts;
   private final List<Quota> quotas;
   private final SortedMap<Long, Leases.Lease> leases;
+  private final Optional<byte[]> silence;
   private final long revision;
   private final HistoryCompactor.Reach reach;
   private final RetainedHistory.Saved retained;
@@ -80,6 +82,10 @@ public final class StateCapture implements StateMachine.Capture {
     this.accounts = keyspace.rights().accounts();
     this.quotas = keyspace.quotas().limits();
     this.leases = keyspace.leases().all();
+    this.silence =
+        Optional.of(keyspace.leases().silence())
+            .filter(it -> it.records() > 0)
+            .map(LeaseSilence::encode);
     this.revision = keyspace.revision();
     this.reach = keyspace.compactor().reach();
     this.firstChanged = firstChanged;
@@ -124,6 +130,9 @@ public final class StateCapture implements StateMachine.Capture {
       out.accounts(accounts);
       out.quotas(quotas);
       out.leases(leases);
+      if (silence.isPresent()) {
+        out.silence(silence.get());
+      }
       return Optional.of(historyFrom(historyStart));
     };
   }
@@ -163,7 +172,7 @@ public final class StateCapture implements StateMachine.Capture {
   }
 
   private <T> T read(Supplier<T> slice) throws IOException {
-    return state.reading(keyspace, pin, slice);
+    return state.reading(keyspace, revision, pin, slice);
   }
 
   @Override

@@ -17,6 +17,7 @@ import sys.storage.raft.node.memory.ResponseBuilder;
 import sys.storage.raft.node.state.changes.ChangePosition;
 import sys.storage.raft.node.state.changes.ChangesResult;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
 import sys.storage.raft.node.state.history.ChangeEvent;
 import sys.storage.raft.node.state.history.HistoryPins.Pin;
 import sys.storage.raft.node.state.read.ReadableChanges;
@@ -77,7 +78,7 @@ public final class LargeRevisions {
     /**
      * Encodes the events, unless another watch has done so. May block.
      *
-     * @return false if the revision has been compacted
+     * @return false if the revision has been compacted, or its events exceed the largest response
      * @throws MemoryExhaustedException if the wait for memory takes too long
      */
     boolean encode(Pin pin) throws InterruptedException {
@@ -102,8 +103,9 @@ public final class LargeRevisions {
       int fragmentStart = 0;
       var position = ChangePosition.startOf(subject.revision());
       while (position.revision() == subject.revision()) {
-        if (!(state.changes(selection.range(), position, pieceBytes, selection.previous(), pin)
-            instanceof ChangesResult.Events(List<ChangeEvent> batch, ChangePosition next))) {
+        if (out.getTotalBytesWritten() > EtcdRangeReader.MAX_RESPONSE_BYTES
+            || !(state.changes(selection.range(), position, pieceBytes, selection.previous(), pin)
+                instanceof ChangesResult.Events(List<ChangeEvent> batch, ChangePosition next))) {
           throw new EtcdFailure(EtcdFailure.Reason.COMPACTED);
         }
         for (ChangeEvent change : batch) {

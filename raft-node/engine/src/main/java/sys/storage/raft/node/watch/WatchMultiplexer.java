@@ -264,9 +264,10 @@ public final class WatchMultiplexer implements AutoCloseable {
       Batch batch = read(watcher.selection(Long.MAX_VALUE), watcher.next(), kept);
       if (batch.kind() == Kind.SMALL) {
         send(watcher, batch);
-      } else if (batch.kind() == Kind.COMPACTED || !sendLarge(watcher, kept)) {
-        cancelCompacted(watcher, state.firstWatched());
-        return;
+      } else if (batch.kind() == Kind.COMPACTED) {
+        cancelCompacted(watcher, batch.next());
+      } else if (!sendLarge(watcher, kept)) {
+        cancelCompacted(watcher, Math.max(state.firstWatched(), watcher.next() + 1));
       }
     }
   }
@@ -399,7 +400,7 @@ public final class WatchMultiplexer implements AutoCloseable {
     watcher.seenUpTo(batch.next() - 1);
   }
 
-  /** Sends a watch its next revision, or returns false if that revision has been compacted. */
+  /** Sends a watch its next revision, or returns false if that is compacted or too large. */
   private boolean sendLarge(Watcher watcher, Pin kept) throws InterruptedException {
     long revision = watcher.next();
     try (LargeRevisions.Events events =

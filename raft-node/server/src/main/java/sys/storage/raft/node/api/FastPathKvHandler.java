@@ -94,7 +94,7 @@ final class FastPathKvHandler extends FastPathHandler {
   @Override
   protected boolean take(Request request, Response response, Callback callback) {
     Optional<MemberView> member = node.view();
-    if (drain.hasBegun() || member.isEmpty() || gate.holdsBack()) {
+    if (drain.hasBegun() || member.isEmpty() || gate.holdsBack() || node.distrust().isPresent()) {
       return false;
     }
 

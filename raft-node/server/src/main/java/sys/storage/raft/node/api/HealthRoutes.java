@@ -77,7 +77,11 @@ final class HealthRoutes {
   }
 
   Optional<String> readinessProblem() {
-    return problemOfLife().or(this::problemOfService).or(this::problemOfPorts).or(this::closed);
+    return problemOfLife()
+        .or(node::distrust)
+        .or(this::problemOfService)
+        .or(this::problemOfPorts)
+        .or(this::closed);
   }
 
   private Optional<String> closed() {

@@ -119,7 +119,7 @@ final class LeaderRouter {
    * Reads this member's state as it is. Only a removed member asks the leader instead, because its
    * state is no longer updated.
    */
-  void readStale(Context ctx, Reading reading) {
+  private void readStale(Context ctx, Reading reading) {
     if (present().status().role() == Role.RETIRED) {
       route(ctx, NO_BODY, false, () -> reading.answer(freshKeys(ctx, false), true));
       return;
@@ -273,6 +273,10 @@ final class LeaderRouter {
               + " was removed from the cluster: send the request to a current member");
     }
     return member;
+  }
+
+  boolean isDistrusted() {
+    return node.distrust().isPresent();
   }
 
   BlockingStore blockingStore() {

@@ -175,10 +175,10 @@ final class RaftExampleCompatRoutes {
     return new Operation.Put(key, KvRoutes.value(Optional.of(value), Optional.empty()));
   }
 
-  /** Responds with the data that this node has applied, in the example project's format. */
+  /** Responds with all acknowledged writes, in the example project's format. */
   private void all(Context ctx) {
     RequestParser.checkParameters(ctx);
-    router.readStale(ctx, (keys, _) -> all(ctx, keys));
+    router.read(ctx, (keys, _) -> all(ctx, keys));
   }
 
   private static void all(Context ctx, KeyReader keys) throws RefusedException {

@@ -95,6 +95,10 @@ final class WatchRoute {
     closed = true;
   }
 
+  private boolean isServed() {
+    return !closed && !router.isDistrusted();
+  }
+
   private void watch(Context ctx) {
     RequestParser.checkParameters(ctx, "prefix", "from");
     Optional<Key> prefix = RequestParser.keyParameter(ctx, "prefix");
@@ -176,7 +180,7 @@ final class WatchRoute {
     }
 
     private void follow(SpooledResponse answer) throws IOException, InterruptedException {
-      while (!closed) {
+      while (isServed()) {
         long sentBefore = lastSentNanos;
         if (!writeBatch()) {
           return;
@@ -206,7 +210,7 @@ final class WatchRoute {
     private boolean awaitChange() throws IOException, InterruptedException {
       while (!changed.tryAcquire(LOOK_INTERVAL.toNanos(), TimeUnit.NANOSECONDS)
           && !isProgressDue()) {
-        if (closed || endIfForbidden()) {
+        if (!isServed() || endIfForbidden()) {
           return false;
         }
       }

@@ -4,7 +4,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +15,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import sys.storage.raft.client.Login;
 import sys.storage.raft.client.admin.PrimaryAccess;
+import sys.storage.raft.client.settings.UserText;
 import sys.storage.raft.node.tls.StandbyClientTls;
 
 /**
@@ -104,7 +104,9 @@ final class EtcdAccessOptions {
   }
 
   private static Optional<String> variable(String name) {
-    return Optional.ofNullable(System.getenv("ETCDCTL_" + name)).filter(it -> !it.isEmpty());
+    return Optional.ofNullable(System.getenv("ETCDCTL_" + name))
+        .map(UserText::withoutLineEnds)
+        .filter(it -> !it.isEmpty());
   }
 
   PrimaryAccess access() {
@@ -141,7 +143,9 @@ final class EtcdAccessOptions {
         Stream.of(
                 parts.stream().skip(1).findFirst(),
                 password,
-                passwordFile.map(file -> read(file).replaceFirst("\\r?\\n\\z", "")))
+                passwordFile.map(file ->
+                    UserText.withoutLineEnds(
+                        UserText.checked("--password-file " + file, read(file)))))
             .flatMap(Optional::stream)
             .toList();
     if (given.size() > 1) {
@@ -159,6 +163,7 @@ final class EtcdAccessOptions {
 
   private static String askForPassword() {
     return Optional.ofNullable(System.getenv(PASSWORD_VARIABLE))
+        .map(UserText::withoutLineEnds)
         .or(() ->
             Optional.ofNullable(System.console())
                 .filter(Console::isTerminal)
@@ -187,7 +192,7 @@ final class EtcdAccessOptions {
     } catch (IOException e) {
       throw new IllegalArgumentException("cannot read standard input: " + e, e);
     }
-    return line.toString(StandardCharsets.UTF_8) + "\n";
+    return UserText.decode(line.toByteArray());
   }
 
   private String read(String file) {
@@ -205,7 +210,7 @@ final class EtcdAccessOptions {
             "%s is longer than %d bytes: keep only what etcd needs"
                 .formatted(file, MOST_FILE_BYTES));
       }
-      return new String(bytes, StandardCharsets.UTF_8);
+      return UserText.decode(bytes);
     } catch (IOException e) {
       throw new IllegalArgumentException("cannot read %s: %s".formatted(file, e), e);
     }

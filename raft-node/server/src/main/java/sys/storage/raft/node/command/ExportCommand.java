@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import sys.storage.raft.node.disk.DiskTrouble;
@@ -22,8 +24,7 @@ import sys.storage.raft.node.etcdfile.EtcdExport;
     description = {
       "Converts SOURCE, a backup or a file from etcdctl snapshot save, into FILE, a snapshot that"
           + " etcd 3.4 or later can restore. No member has to run.",
-      "etcd gets all keys, revisions, leases, users, passwords and roles. Watches resume within the"
-          + " history that SOURCE holds, and older ones are cancelled as compacted.",
+      "etcd gets all keys, revisions, leases, users, passwords and roles. It skips the revisions that clients may have seen since SOURCE was saved, and cancels their watches as compacted.",
       "The memory does not grow with the data. The directory of FILE needs free space of about"
           + " three times the size of SOURCE, or four times if that is encrypted."
     },
@@ -36,6 +37,13 @@ public final class ExportCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
   @Mixin private KeyFileOption key;
+  @Mixin private HashCheckOption hash = new HashCheckOption();
+
+  @Option(
+      names = "--writers-stopped",
+      description =
+          "State that the cluster made no revision after SOURCE, not even by the end of a lease. etcd then continues its revisions, and watches resume within the history that SOURCE holds.")
+  private boolean writersStopped;
 
   @Parameters(
       index = "0",
@@ -81,20 +89,24 @@ public final class ExportCommand implements Callable<Integer> {
     try (SourceFile given =
         key.open(source, () -> Files.createTempFile(directory, "decrypted-", ".part"), progress)) {
       if (given.isOfEtcd()) {
+        hash.check(given);
         EtcdExport.copy(given.file(), file, progress);
-        out.printf("%s is in etcd's format already, so %s is a copy of it.%n", source, file);
+        out.printf(
+            "%s is in etcd's format already, so %s is a copy of it. If clients have seen later revisions, restore it with --mark-compacted --bump-revision=1000000000.%n",
+            source, file);
       } else {
-        describe(EtcdExport.convert(given.file(), file, progress), out);
+        describe(
+            EtcdExport.convert(
+                given.file(),
+                file,
+                writersStopped ? Optional.empty() : Optional.of(Instant.now()),
+                progress),
+            out);
         given.warnIfUnconfirmed(errors);
       }
     }
     out.printf(
-        """
-        Restore this file for each member of etcd: etcdutl snapshot restore %s --data-dir=DIR ...
-        If clients have seen later revisions, add --mark-compacted --bump-revision=N, or their \
-        watches miss changes. N must exceed the number of revisions since the snapshot, including \
-        those that a restore or a forced promotion skipped. Otherwise 1000000000 is usually enough.
-        """,
+        "Restore this file for each member of etcd: etcdutl snapshot restore %s --data-dir=DIR ...%n",
         file);
     quotaWarning(Files.size(file)).ifPresent(errors::println);
   }
@@ -120,8 +132,11 @@ public final class ExportCommand implements Callable<Integer> {
     }
     if (contents.revision() != contents.sourceRevision()) {
       out.printf(
-          "The snapshot has no history, so etcd starts at revision %d, which changes no key.%n",
-          contents.revision());
+          "etcd starts at revision %d, which changes no key, %s.%n",
+          contents.revision(),
+          writersStopped
+              ? "because the history cannot be continued"
+              : "so that no revision is used twice");
     }
   }
 

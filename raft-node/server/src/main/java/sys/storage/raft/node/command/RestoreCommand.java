@@ -28,8 +28,7 @@ import sys.storage.raft.node.storage.SnapshotRestoration;
     mixinStandardHelpOptions = true,
     description = {
       "Creates a data directory from a snapshot file written by etcdctl snapshot save. The"
-          + " snapshot can come from a RaftCluster or from etcd 3.4 or later. A copy of etcd's"
-          + " member/snap/db file is also accepted.",
+          + " snapshot can come from a RaftCluster or from etcd 3.4 or later.",
       "A member started on this directory is the only voter of a new cluster, with all keys,"
           + " leases and users of the old cluster.",
       "The new cluster reuses no revision of the old one. Clients that watch from an old revision"
@@ -42,6 +41,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
   @Mixin private KeyFileOption key;
+  @Mixin private HashCheckOption hash = new HashCheckOption();
 
   @Parameters(paramLabel = "FILE", description = "Snapshot file written by etcdctl snapshot save.")
   private Path file;
@@ -104,7 +104,7 @@ public final class RestoreCommand implements Callable<Integer> {
     if (Files.isDirectory(file)) {
       throw new IOException(
           file
-              + " is a directory, not a snapshot file: for an etcd data directory, specify the"
+              + " is a directory, not a snapshot file: for an etcd data directory, start etcd and run etcdctl snapshot save, or else name the"
               + " file member/snap/db in it. A member's own directory needs no restore: start the"
               + " member on it under its old name, and see --peer-host and raft-node recover");
     }
@@ -155,6 +155,7 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   private String moveFromEtcd(SourceFile source, ProgressListener progress) throws IOException {
+    hash.check(source);
     try (EtcdFile etcd = EtcdFile.open(source.file(), progress);
         DataDirectory directory = DataDirectory.open(dataDir, name)) {
       new SnapshotRestoration(directory).restore(etcd.state());

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
+import sys.storage.raft.client.settings.UserText;
 import sys.storage.raft.node.past.ChosenChanges;
 
 /** What {@code rewind} reads: a list of changes, and the answer to its question. */
@@ -37,7 +38,8 @@ final class RewindInput {
       description = "Ask even without a terminal, and read the answer from standard input.")
   private boolean ask;
 
-  private final BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+  /** Is replaced for piped changes. Looking for a byte-order mark would block on a short answer. */
+  private BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8));
 
   boolean hasChanges() {
     return file.isPresent();
@@ -52,13 +54,16 @@ final class RewindInput {
   }
 
   ChosenChanges changes() {
-    if (isPiped()) {
-      return ChosenChanges.read(in.lines().takeWhile(line -> !(ask && line.isEmpty())));
-    }
-    try (var lines =
-        new BufferedReader(
-            new InputStreamReader(Files.newInputStream(Path.of(file.orElseThrow())), UTF_8))) {
-      return ChosenChanges.read(lines.lines());
+    try {
+      if (isPiped()) {
+        in = new BufferedReader(UserText.reader(System.in, UTF_8));
+        return ChosenChanges.read(in.lines().takeWhile(line -> !(ask && line.isEmpty())));
+      }
+      try (var lines =
+          new BufferedReader(
+              UserText.reader(Files.newInputStream(Path.of(file.orElseThrow())), UTF_8))) {
+        return ChosenChanges.read(lines.lines());
+      }
     } catch (IOException | UncheckedIOException e) {
       throw new IllegalArgumentException("cannot read %s: %s".formatted(file.orElseThrow(), e), e);
     }

@@ -19,6 +19,8 @@ final class ChangeCursor implements AutoCloseable {
 
   private final CallWaiter waiter;
   private final RangeChanges changes;
+  private Optional<ChangeEvent> upcoming = Optional.empty();
+  private boolean paused;
 
   /**
    * @param after the header of a read. The cursor starts at the revision that follows that read
@@ -31,19 +33,36 @@ final class ChangeCursor implements AutoCloseable {
 
   /** Returns the next change, or empty if that change has been compacted. */
   Optional<ChangeEvent> next() throws InterruptedException {
-    // With a size limit of 0, a batch has at most one event.
-    while (changes.read(0)
-        instanceof ChangesResult.Events(List<ChangeEvent> events, ChangePosition following)) {
-      changes.advanceTo(following);
-      if (!events.isEmpty()) {
-        return Optional.of(events.getFirst());
+    while (!hasNews()) {
+      waiter.await();
+    }
+    Optional<ChangeEvent> taken = upcoming;
+    upcoming = Optional.empty();
+    return taken;
+  }
+
+  /**
+   * Returns whether {@link #next} would return at once. If not, the next change signals the waiter.
+   */
+  boolean hasNews() {
+    if (paused) {
+      paused = false;
+      changes.resume();
+    }
+    while (upcoming.isEmpty()) {
+      // With a size limit of 0, a batch has at most one event.
+      if (!(changes.read(0)
+          instanceof ChangesResult.Events(List<ChangeEvent> events, ChangePosition following))) {
+        return true;
       }
-      if (changes.pause()) {
-        waiter.await();
-        changes.resume();
+      changes.advanceTo(following);
+      upcoming = events.stream().findFirst();
+      paused = upcoming.isEmpty() && changes.pause();
+      if (paused) {
+        return false;
       }
     }
-    return Optional.empty();
+    return true;
   }
 
   @Override

@@ -22,6 +22,7 @@ final class DataServices {
   final LeaseService leases;
   final WatchService watches;
   final LeaderRequirement leaderRequirement;
+  final TrustRequirement trustRequirement;
   private final ReadableState state;
   private final EtcdIssuedTokens etcdTokens;
 
@@ -47,6 +48,7 @@ final class DataServices {
     watches = new WatchService(state, self, authenticator, account, options.progressInterval());
     etcdTokens = new EtcdIssuedTokens(state);
     leaderRequirement = new LeaderRequirement(self);
+    trustRequirement = new TrustRequirement(store.node());
   }
 
   /** Returns these services and the given ones, each behind the checks that every call passes. */
@@ -60,6 +62,7 @@ final class DataServices {
                 etcdTokens,
                 new CallHeadersInterceptor(),
                 leaderRequirement,
+                trustRequirement,
                 new EtcdOnlyCalls(state))) // The last interceptor runs first.
         .toList();
   }

@@ -64,14 +64,15 @@ final class ElectionObserver implements BlockingCallRunner.Work {
   }
 
   private boolean tellFirstCandidate() throws InterruptedException {
-    try (var changes = new ChangeCursor(state, QueueKeys.rangeOf(name), header, waiter)) {
+    try (var changes = new ChangeCursor(state, QueueKeys.rangeOfQueue(name), header, waiter)) {
       return tellNext(changes);
     }
   }
 
   /** Returns when the leader's key is deleted. */
   private void tellProclamations() throws InterruptedException {
-    try (var changes = new ChangeCursor(state, QueueKeys.rangeOf(told), header, waiter)) {
+    try (var changes =
+        new ChangeCursor(state, QueueKeys.rangeOfEntry(told.getKey()), header, waiter)) {
       do {
         out.awaitReady();
       } while (tellNext(changes));

@@ -29,6 +29,8 @@ public final class EtcdErrors {
 
   private static final String STANDBY = "etcdserver: not the primary: ";
 
+  private static final String TOO_LARGE = "etcdserver: request is too large";
+
   private EtcdErrors() {}
 
   /**
@@ -51,13 +53,16 @@ public final class EtcdErrors {
 
   /**
    * Translates the failure of a Lock or Election call. These services of etcd report a refusal as
-   * {@code UNKNOWN}. The codes on which clients retry or log in again are kept.
+   * {@code UNKNOWN}. The codes on which clients retry or log in again are kept, and so is that of
+   * an exceeded limit.
    */
   static StatusRuntimeException ofCoordination(Throwable failure) {
     StatusRuntimeException error = of(failure);
     return switch (error.getStatus().getCode()) {
-      case INVALID_ARGUMENT, NOT_FOUND, PERMISSION_DENIED ->
-          unknown(String.valueOf(error.getStatus().getDescription()));
+      case INVALID_ARGUMENT, NOT_FOUND, PERMISSION_DENIED -> {
+        String text = String.valueOf(error.getStatus().getDescription());
+        yield text.startsWith(TOO_LARGE) ? error : unknown(text);
+      }
       default -> error;
     };
   }

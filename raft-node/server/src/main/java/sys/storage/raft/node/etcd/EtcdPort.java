@@ -146,6 +146,7 @@ public final class EtcdPort implements Drainable, AutoCloseable {
             () -> {
               server.cutOffStalledClients();
               data.leaderRequirement.tick();
+              data.trustRequirement.endStreams(server::callsInProgress);
               channels.ifPresent(OptionalTlsNegotiator::endForbidden);
             },
             1,

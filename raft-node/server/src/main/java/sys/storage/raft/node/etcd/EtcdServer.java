@@ -35,6 +35,7 @@ import sys.storage.raft.node.gateway.Pages;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.Drainable;
 import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.rpc.ApiCall;
 import sys.storage.raft.node.rpc.ApiMethod;
 import sys.storage.raft.node.rpc.CallRegistry;
 import sys.storage.raft.node.rpc.ClientConnection;
@@ -229,6 +230,11 @@ final class EtcdServer extends Server implements Drainable {
       ((AbstractNioChannel) listener).unsafe().read();
     }
     var _ = listener.close();
+  }
+
+  /** Must be called on the event loop. */
+  List<ApiCall> callsInProgress() {
+    return calls.inProgress();
   }
 
   /** Fails all unanswered calls. Their requests may or may not have been executed. */

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import sys.storage.raft.etcd.api.CompactionRequest;
 import sys.storage.raft.etcd.api.CompactionResponse;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
@@ -26,6 +27,7 @@ import sys.storage.raft.node.rpc.CallMemory;
 import sys.storage.raft.node.state.command.EtcdChecks;
 import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.etcd.EtcdCommandCost;
 import sys.storage.raft.node.state.etcd.EtcdRangeOrder;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
@@ -55,7 +57,7 @@ final class KvService extends KVGrpc.KVImplBase {
   private final CommandSubmitter commands;
   private final LinearizableQueryExecutor queries;
   private final CallerAuthenticator authenticator;
-  private final RangeDeleter deletion;
+
   private final KvQuery<RangeRequest> ranges;
   private final KvQuery<TxnRequest> transactions;
   private final int maxTxnOperations;
@@ -75,7 +77,6 @@ final class KvService extends KVGrpc.KVImplBase {
     this.maxTxnOperations = maxTxnOperations;
     this.ranges = KvQuery.ofRanges(state, authenticator);
     this.transactions = KvQuery.ofTransactions(state, authenticator);
-    this.deletion = new RangeDeleter(state, part -> command(DELETE, Kind.DELETE_RANGE, part));
   }
 
   /** Validates a request before it is submitted to the cluster. */
@@ -84,41 +85,46 @@ final class KvService extends KVGrpc.KVImplBase {
     void run() throws EtcdFailure;
   }
 
-  private static boolean passes(Check check, StreamObserver<?> out) {
+  private static CompletableFuture<EncodedResponse> checked(
+      Check check, Supplier<CompletableFuture<EncodedResponse>> call) {
     try {
       check.run();
-      return true;
     } catch (EtcdFailure refused) {
-      out.onError(EtcdErrors.of(refused));
-      return false;
+      return CompletableFuture.failedFuture(refused);
     }
+    return call.get();
   }
 
   @Override
   public void range(RangeRequest request, StreamObserver<RangeResponse> out) {
-    if (passes(() -> EtcdChecks.check(request), out)) {
-      EncodedResponse.respond(range(request), out);
-    }
+    EncodedResponse.respond(range(request), out);
   }
 
   @Override
   public void rangeStream(RangeRequest request, StreamObserver<RangeStreamResponse> observer) {
-    if (passes(() -> EtcdChecks.check(request), observer)) {
-      Optional<String> refusal = EtcdRangeOrder.whyNotInParts(request);
-      if (refusal.isPresent()) {
-        observer.onError(Status.UNIMPLEMENTED.withDescription(refusal.get()).asRuntimeException());
-        return;
-      }
-      var out = (ServerCallStreamObserver<RangeStreamResponse>) observer;
-      BlockingCallRunner.startLong(
-          out, new RangeStreamTask(this, state, self.present(), authenticator, request, out));
+    try {
+      EtcdChecks.check(request);
+    } catch (EtcdFailure refused) {
+      observer.onError(EtcdErrors.of(refused));
+      return;
     }
+    Optional<String> refusal = EtcdRangeOrder.whyNotInParts(request);
+    if (refusal.isPresent()) {
+      observer.onError(Status.UNIMPLEMENTED.withDescription(refusal.get()).asRuntimeException());
+      return;
+    }
+    var out = (ServerCallStreamObserver<RangeStreamResponse>) observer;
+    BlockingCallRunner.startLong(
+        out, new RangeStreamTask(this, state, self.present(), authenticator, request, out));
   }
 
   CompletableFuture<EncodedResponse> range(RangeRequest request) {
-    return request.getSerializable()
-        ? ranges.answer(self.present(), request)
-        : readNewest(RANGE, request, request.getKey(), ranges);
+    return checked(
+        () -> EtcdChecks.check(request),
+        () ->
+            request.getSerializable()
+                ? ranges.answer(self.present(), request)
+                : readNewest(RANGE, request, request.getKey(), ranges));
   }
 
   /**
@@ -147,7 +153,13 @@ final class KvService extends KVGrpc.KVImplBase {
    * gives the revision to wait for.
    */
   void awaitNewest(ByteString key) {
-    RangeRequest first = RangeRequest.newBuilder().setKey(key).setCountOnly(true).build();
+    // The start of a range may be one byte longer than a key.
+    RangeRequest first =
+        RangeRequest.newBuilder()
+            .setKey(key)
+            .setRangeEnd(key.size() > Key.MAX_BYTES ? key : ByteString.EMPTY)
+            .setCountOnly(true)
+            .build();
     long revision = queries.readKeys(RANGE, first, ranges).join().header().getRevision();
     try {
       if (!state.awaitRevision(EtcdRevisions.fromEtcd(revision), CATCH_UP_TIME)) {
@@ -161,9 +173,8 @@ final class KvService extends KVGrpc.KVImplBase {
 
   @Override
   public void put(PutRequest request, StreamObserver<PutResponse> out) {
-    if (passes(() -> EtcdChecks.check(request), out)) {
-      EncodedResponse.respond(command(PUT, Kind.PUT, request), out);
-    }
+    EncodedResponse.respond(
+        checked(() -> EtcdChecks.check(request), () -> command(PUT, Kind.PUT, request)), out);
   }
 
   /**
@@ -187,23 +198,24 @@ final class KvService extends KVGrpc.KVImplBase {
 
   @Override
   public void deleteRange(DeleteRangeRequest request, StreamObserver<DeleteRangeResponse> out) {
-    if (passes(() -> EtcdChecks.check(request), out)) {
-      EncodedResponse.respond(delete(request), out);
-    }
+    EncodedResponse.respond(delete(request), out);
   }
 
   CompletableFuture<EncodedResponse> delete(DeleteRangeRequest request) {
-    return deletion.delete(request);
+    return checked(
+        () -> EtcdChecks.check(request), () -> command(DELETE, Kind.DELETE_RANGE, request));
   }
 
   @Override
   public void txn(TxnRequest request, StreamObserver<TxnResponse> out) {
-    if (passes(() -> EtcdChecks.check(request, maxTxnOperations), out)) {
-      EncodedResponse.respond(txn(request), out);
-    }
+    EncodedResponse.respond(txn(request, maxTxnOperations), out);
   }
 
-  CompletableFuture<EncodedResponse> txn(TxnRequest request) {
+  CompletableFuture<EncodedResponse> txn(TxnRequest request, int maxOperations) {
+    return checked(() -> EtcdChecks.check(request, maxOperations), () -> execute(request));
+  }
+
+  private CompletableFuture<EncodedResponse> execute(TxnRequest request) {
     if (!EtcdTxnReader.onlyReads(request)) {
       return command(TXN, Kind.TXN, request);
     }

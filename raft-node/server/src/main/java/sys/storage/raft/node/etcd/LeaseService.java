@@ -115,8 +115,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   }
 
   /**
-   * Revokes a lease. A lease with more data than one command may delete takes several commands,
-   * each with its own revision.
+   * Revokes a lease. Until all members support {@link FeatureLevel#WHOLE_DELETIONS}, a large lease
+   * takes several commands.
    */
   private CompletableFuture<LeaseRevokeResponse> revoke(LeaseRevokeRequest request) {
     return commands

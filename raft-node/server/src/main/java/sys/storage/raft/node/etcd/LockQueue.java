@@ -6,7 +6,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.node.etcd.QueueKeys.Entry;
-import sys.storage.raft.node.state.history.ChangeEvent;
 import sys.storage.raft.node.state.read.ReadableChanges;
 
 /**
@@ -86,8 +85,8 @@ final class LockQueue implements AutoCloseable {
   private ResponseHeader awaitFirst(Entry entry, CallWaiter waiter) throws InterruptedException {
     while (true) {
       RangeResponse before = waiter.persistently(() -> keys.predecessor(entry));
-      if (before.getKvsCount() > 0) {
-        awaitDeletion(before, waiter);
+      if (before.getKvsCount() > 0 && waiter.persistently(() -> keys.exists(entry))) {
+        awaitChange(before, entry, waiter);
         continue;
       }
       // This member's state may be stale, and the entry's lease may have expired meanwhile.
@@ -100,13 +99,20 @@ final class LockQueue implements AutoCloseable {
     }
   }
 
-  /** Also returns if the changes of the key were compacted before they could be read. */
-  private void awaitDeletion(RangeResponse found, CallWaiter waiter) throws InterruptedException {
-    try (var changes =
-        new ChangeCursor(state, QueueKeys.rangeOf(found.getKvs(0)), found.getHeader(), waiter)) {
-      boolean exists = true;
-      while (exists) {
-        exists = changes.next().filter(ChangeEvent.Written.class::isInstance).isPresent();
+  /** Waits until the predecessor or the entry itself changes, as it does when its lease ends. */
+  private void awaitChange(RangeResponse found, Entry entry, CallWaiter waiter)
+      throws InterruptedException {
+    try (var predecessor =
+            new ChangeCursor(
+                state,
+                QueueKeys.rangeOfEntry(found.getKvs(0).getKey()),
+                found.getHeader(),
+                waiter);
+        var own =
+            new ChangeCursor(
+                state, QueueKeys.rangeOfEntry(entry.key()), found.getHeader(), waiter)) {
+      while (!predecessor.hasNews() && !own.hasNews()) {
+        waiter.await();
       }
     }
   }

@@ -1,6 +1,7 @@
 package sys.storage.raft.node.etcd;
 
 import com.google.protobuf.ByteString;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import sys.storage.raft.etcd.api.Compare;
@@ -16,8 +17,6 @@ import sys.storage.raft.etcd.api.RequestOp;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.etcd.api.TxnResponse;
-import sys.storage.raft.node.state.command.EtcdChecks;
-import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyRange;
 
@@ -137,12 +136,23 @@ final class QueueKeys {
             .setSerializable(true));
   }
 
-  static KeyRange rangeOf(ByteString name) {
-    return KeyRange.withPrefix(Key.of(name.concat(SEPARATOR).toByteArray()));
+  /** Whether this member's state, which must have reached the entry's revision, still has it. */
+  boolean exists(Entry entry) {
+    return range(
+            RangeRequest.newBuilder().setKey(entry.key()).setKeysOnly(true).setSerializable(true))
+        .getKvsList()
+        .stream()
+        .anyMatch(entry::is);
   }
 
-  static KeyRange rangeOf(KeyValue entry) {
-    return KeyRange.of(Key.of(entry.getKey().toByteArray()));
+  static KeyRange rangeOfQueue(ByteString name) {
+    return new KeyRange(
+        Optional.of(Key.bound(name.concat(SEPARATOR).toByteArray())),
+        Optional.of(Key.bound(name.concat(AFTER_SEPARATOR).toByteArray())));
+  }
+
+  static KeyRange rangeOfEntry(ByteString key) {
+    return KeyRange.of(Key.of(key.toByteArray()));
   }
 
   private static RangeRequest.Builder queue(ByteString name) {
@@ -176,18 +186,12 @@ final class QueueKeys {
         .build();
   }
 
-  private RangeResponse range(RangeRequest.Builder unchecked) {
-    RangeRequest request = unchecked.build();
-    try {
-      EtcdChecks.check(request);
-    } catch (EtcdFailure refused) {
-      throw EtcdErrors.of(refused);
-    }
-    return join(keys.range(request)).parse(RangeResponse.parser());
+  private RangeResponse range(RangeRequest.Builder request) {
+    return join(keys.range(request.build())).parse(RangeResponse.parser());
   }
 
   private TxnResponse txn(TxnRequest.Builder request) {
-    return join(keys.txn(request.build())).parse(TxnResponse.parser());
+    return join(keys.txn(request.build(), Integer.MAX_VALUE)).parse(TxnResponse.parser());
   }
 
   private static <T> T join(CompletableFuture<T> answer) {

@@ -1,6 +1,7 @@
 package sys.storage.raft.node.etcd;
 
 import com.google.protobuf.ByteString;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.io.IOException;
 import java.security.MessageDigest;
@@ -12,7 +13,6 @@ import sys.storage.raft.node.export.ExportedSnapshot;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.rpc.ApiCall;
 import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
-import sys.storage.raft.node.snapshot.TransferThrottle;
 import sys.storage.raft.node.store.Store;
 
 /** Saves a snapshot and streams it to the client, no faster than the client reads it. */
@@ -47,12 +47,23 @@ final class SnapshotStreamTask implements BlockingCallRunner.Work {
   @Override
   public void run() throws InterruptedException {
     try (ExportedSnapshot snapshot =
-        BackupSnapshotTaker.take(store, TransferThrottle.UNLIMITED, patience)) {
+        BackupSnapshotTaker.takeConfirmed(store, patience).orElseThrow(this::refusal)) {
       send(snapshot);
     } catch (IOException | CompletionException e) {
       throw EtcdErrors.of(e);
     }
     out.end();
+  }
+
+  /** A nightly job must not replace a good file with a stale one. */
+  private StatusRuntimeException refusal() {
+    return EtcdErrors.notHere(
+        "etcdserver: %s. To rescue what this member has, run raft-node backup --allow-unconfirmed, or create a RaftBackup with allowUnconfirmed"
+            .formatted(
+                store
+                    .node()
+                    .distrust()
+                    .orElse("no majority confirms that this member has all acknowledged writes")));
   }
 
   private void send(ExportedSnapshot snapshot) throws IOException, InterruptedException {

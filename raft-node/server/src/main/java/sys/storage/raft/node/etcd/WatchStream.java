@@ -165,7 +165,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
     var refused =
         WatchCreateRequest.newBuilder()
             .setWatchId(request.getCreateRequest().getWatchId())
-            .setRangeEnd(TOO_LONG_KEY);
+            .setKey(TOO_LONG_KEY);
     return WatchRequest.newBuilder().setCreateRequest(refused).build();
   }
 

@@ -2,10 +2,13 @@ package sys.storage.raft.node.etcdlink;
 
 import com.google.common.primitives.Doubles;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -17,14 +20,13 @@ import javax.net.ssl.SSLContext;
 import sys.storage.raft.node.standby.PrimaryClient;
 import sys.storage.raft.node.standby.etcd.EtcdClient;
 
-/**
- * Reads from an older etcd's page of metrics what later releases tell through gRPC. Thread-safe.
- */
+/** Reads from an older etcd's HTTP pages what its gRPC API does not tell. Thread-safe. */
 final class EtcdMetricsReader implements AutoCloseable {
   private static final String REVISION = "etcd_debugging_auth_revision ";
   private static final String APPLIED = "etcd_server_proposals_applied_total ";
   private static final String QUOTA = "etcd_server_quota_backend_bytes ";
   private static final int MAX_PAGE_BYTES = 4 << 20;
+  private static final int V2_START_BYTES = 64;
   private static final int ATTEMPTS = 5;
   private static final long PAUSE_MILLIS = 20;
 
@@ -49,6 +51,27 @@ final class EtcdMetricsReader implements AutoCloseable {
   /** Returns the quota in bytes, which is negative if etcd has none. */
   OptionalLong quota(EtcdConnection connection) throws InterruptedException {
     return value(metrics(connection), QUOTA);
+  }
+
+  /**
+   * Returns whether the v2 API lists a key, or asks for a login. Only the start of the list is
+   * read.
+   *
+   * @throws IOException if there is no answer
+   */
+  boolean hasV2Keys(EtcdConnection connection) throws IOException, InterruptedException {
+    var request =
+        HttpRequest.newBuilder(URI.create(connection.url()).resolve("/v2/keys/"))
+            .timeout(connection.silence())
+            .build();
+    HttpResponse<InputStream> answer =
+        http().send(request, HttpResponse.BodyHandlers.ofInputStream());
+    try (InputStream list = answer.body()) {
+      return answer.statusCode() == HttpURLConnection.HTTP_UNAUTHORIZED
+          || (answer.statusCode() == HttpURLConnection.HTTP_OK
+              && new String(list.readNBytes(V2_START_BYTES), StandardCharsets.ISO_8859_1)
+                  .contains("\"nodes\":"));
+    }
   }
 
   private static boolean isEnabled(EtcdConnection connection)

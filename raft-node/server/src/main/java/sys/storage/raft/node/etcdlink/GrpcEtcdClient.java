@@ -204,7 +204,8 @@ public final class GrpcEtcdClient implements EtcdClient, AutoCloseable {
         noteRelease(status),
         EtcdRelease.parse(status.getStorageVersion()),
         room,
-        proxied);
+        proxied,
+        EtcdRelease.parse(status.getVersion()).mayServeV2() && metrics.hasV2Keys(etcd));
   }
 
   private EtcdRelease noteRelease(StatusResponse status) {

@@ -1,9 +1,8 @@
 package sys.storage.raft.node.gateway;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.grpc.Metadata;
 import io.grpc.Status;
-import sys.storage.raft.node.rpc.ErrorTexts;
+import java.util.Objects;
 import sys.storage.raft.node.state.command.EtcdErrorText;
 
 /** Writes errors as JSON in etcd's format. */
@@ -13,7 +12,7 @@ final class JsonErrors {
 
   /** Returns the error of a failed call. */
   static String single(Status status) {
-    EtcdErrorText error = ErrorTexts.of(status, new Metadata());
+    EtcdErrorText error = EtcdErrorText.of(Objects.requireNonNullElse(status.getDescription(), ""));
     return "{\"code\":%d,\"message\":%s%s}"
         .formatted(
             status.getCode().value(),

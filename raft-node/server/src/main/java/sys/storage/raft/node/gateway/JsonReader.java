@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import sys.storage.raft.node.rpc.RequestWeight;
 
 /**
  * Parses requests according to the JSON mapping of Protocol Buffers. A field may use its proto name
@@ -39,12 +41,6 @@ final class JsonReader {
 
   /** Limits a number's digits and exponent. Expanding {@code 1e999999999} would exhaust memory. */
   private static final int MAX_DIGITS = 40;
-
-  /**
-   * The nesting limit. A member could not parse a more deeply nested message when it later receives
-   * the message from a peer or reads it from the log.
-   */
-  private static final int MAX_DEPTH = 100;
 
   private final JsonParser json;
   private int depth;
@@ -69,6 +65,8 @@ final class JsonReader {
       }
     } catch (JsonEOFException _) {
       throw invalid("unexpected EOF");
+    } catch (StreamConstraintsException _) {
+      throw invalid("proto: the JSON is nested too deeply, or has too long a number or name");
     } catch (JsonProcessingException e) {
       throw invalid(
           "proto: syntax error %s: %s".formatted(place(e.getLocation()), e.getOriginalMessage()));
@@ -104,9 +102,7 @@ final class JsonReader {
 
   private Message message(Message.Builder into) throws IOException {
     expect(JsonToken.START_OBJECT);
-    if (++depth > MAX_DEPTH) {
-      throw invalid("proto: exceeded max recursion depth");
-    }
+    RequestWeight.requireDepth(depth++);
     Set<FieldDescriptor> seen = new HashSet<>();
     while (json.nextToken() == JsonToken.FIELD_NAME) {
       Optional<FieldDescriptor> field = field(into, json.currentName());

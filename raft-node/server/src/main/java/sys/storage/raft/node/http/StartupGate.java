@@ -59,9 +59,14 @@ public final class StartupGate {
   /**
    * Blocks while the gate holds clients back.
    *
-   * @throws ProblemException if that takes longer than a client should wait
+   * @throws ProblemException if that takes longer than a client should wait, or if the member
+   *     distrusts its keys
    */
   public void pass() {
+    node.distrust()
+        .ifPresent(why -> {
+          throw ProblemException.noLeader(why);
+        });
     if (holdsBack()
         && !opened
             .copy()

@@ -12,6 +12,7 @@ import sys.storage.raft.etcd.api.CompactionRequest;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.LeaseGrantRequest;
 import sys.storage.raft.etcd.api.LeaseRevokeRequest;
+import sys.storage.raft.etcd.api.LeaseSilenceRequest;
 import sys.storage.raft.etcd.api.LimitedGrantRequest;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.SetQuotaRequest;
@@ -104,7 +105,10 @@ final class LogEntrySummarizer {
       case DeleteRangeRequest _ -> entry(entry, "delete");
       case TxnRequest _ -> entry(entry, "transaction");
       case CompactionRequest _ -> entry(entry, "compaction");
-      case LeaseGrantRequest _, LimitedGrantRequest _, LeaseRevokeRequest _ ->
+      case LeaseGrantRequest _,
+          LimitedGrantRequest _,
+          LeaseRevokeRequest _,
+          LeaseSilenceRequest _ ->
           entry(entry, "lease");
       case SetQuotaRequest _ -> entry(entry, "other");
       default -> entry(entry, "users"); // An auth command, which may contain a password.

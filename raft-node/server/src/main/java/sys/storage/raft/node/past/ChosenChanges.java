@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import sys.storage.raft.client.Json;
+import sys.storage.raft.client.settings.UserText;
 import sys.storage.raft.etcd.api.KeyChange;
 import sys.storage.raft.etcd.api.KeyValue;
 import sys.storage.raft.node.inspection.Moment;
@@ -56,8 +57,8 @@ public final class ChosenChanges {
   public static ChosenChanges read(Stream<String> lines) {
     var chosen = new ChosenChanges();
     var number = new AtomicLong();
-    lines.forEachOrdered(
-        line -> chosen.addLine(number.incrementAndGet(), line.replace("\uFEFF", "")));
+    lines.forEachOrdered(line ->
+        chosen.addLine(number.incrementAndGet(), UserText.checked("the list of changes", line)));
     return chosen.requireAny("the list has no changes: check what raft-node changes --json prints");
   }
 

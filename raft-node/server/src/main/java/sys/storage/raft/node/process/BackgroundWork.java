@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import sys.storage.raft.client.admin.RootPassword;
+import sys.storage.raft.core.SafetyMode;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.admin.ClusterAlarms;
+import sys.storage.raft.node.admin.SelfCheck;
 import sys.storage.raft.node.admin.SplitRestoreDetector;
 import sys.storage.raft.node.admin.StateDivergenceDetector;
 import sys.storage.raft.node.adminapi.PeerAdminClient;
@@ -56,6 +58,9 @@ final class BackgroundWork implements AutoCloseable {
     engine.levels.start();
     var divergence = new StateDivergenceDetector(node, reports, engine.violations);
     var scrubber = new SnapshotScrubber(node);
+    var self = new SelfCheck(node, alarms, split);
+    // The unsafe modes exist to show their wrong answers.
+    boolean safe = options.safetyMode() == SafetyMode.SAFE;
     Duration rarely = options.stateComparisonInterval();
     checks =
         List.of(
@@ -71,7 +76,15 @@ final class BackgroundWork implements AutoCloseable {
                 CHECK_INTERVAL,
                 () -> engine.clocks.isDue(peers().all()),
                 () -> engine.tokenUses.ask(engine.clocks.measure(peers().all()))),
-            PeriodicCheck.whenDue("split-restore", CHECK_INTERVAL, split::isDue, split::check),
+            PeriodicCheck.whenDue(
+                "split-restore", CHECK_INTERVAL, split::isDue, self::askFormerPeers),
+            PeriodicCheck.whenDue(
+                "self-check", rarely, () -> safe && self.isComparisonDue(), self::compare),
+            PeriodicCheck.whenDue(
+                "step-aside",
+                CHECK_INTERVAL,
+                () -> node.distrust().isPresent(),
+                () -> LeadershipHandover.run(node)),
             PeriodicCheck.every(CHECK_INTERVAL, this::keepLinks),
             PeriodicCheck.every(rarely, holdings::warn));
     rootPasswordCheck =

@@ -4,6 +4,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -11,6 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.settings.NodeSettings;
+import sys.storage.raft.node.settings.PeerHosts;
 import sys.storage.raft.node.voters.VoterChange;
 
 /** The flag {@code --single}: a store of one member, which needs no second command. */
@@ -40,10 +42,19 @@ public final class SingleMember {
     }
     if (!isGiven.test("--bind-address")) {
       settings.bindAddress = "127.0.0.1";
+    } else if (!isGiven.test("--name") && !isGiven.test("--peer-host") && isOutOfReach(settings)) {
+      settings.peerHost = settings.name + "=" + settings.bindAddress;
     }
     if (!isGiven.test("--data-dir")) {
       settings.dataDir = Path.of("raft-data").toAbsolutePath();
     }
+  }
+
+  /** Whether a client that calls localhost would not reach the member. */
+  private static boolean isOutOfReach(NodeSettings settings) {
+    return PeerHosts.isHost(settings.bindAddress)
+        && !List.of("0.0.0.0", "::", "[::]", "127.0.0.1", "localhost")
+            .contains(settings.bindAddress);
   }
 
   /** Makes a blank member the only voter of a new cluster. Any other member keeps its cluster. */

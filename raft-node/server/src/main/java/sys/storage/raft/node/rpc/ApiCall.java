@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raft.etcd.api.AuthGrpc;
 import sys.storage.raft.node.fairness.Holder;
 import sys.storage.raft.node.member.UncaughtErrors;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
@@ -330,11 +331,22 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
   }
 
   private Status forClient(Status status) {
+    Optional<String> overload = TooManyRequests.reasonOf(status);
+    if (overload.isEmpty()) {
+      return status;
+    }
     // etcd's Go client reopens a watch stream after UNAVAILABLE, but not after RESOURCE_EXHAUSTED.
-    boolean refusedStream =
-        getMethodDescriptor().getType() == MethodType.BIDI_STREAMING
-            && TooManyRequests.reasonOf(status).isPresent();
-    return refusedStream ? Status.UNAVAILABLE.withDescription(status.getDescription()) : status;
+    if (getMethodDescriptor().getType() == MethodType.BIDI_STREAMING) {
+      return Status.UNAVAILABLE.withDescription(status.getDescription());
+    }
+    // It logs in before it opens a stream, and derives the code of that call from a text that it
+    // knows.
+    return AuthGrpc.getAuthenticateMethod()
+            .getFullMethodName()
+            .equals(getMethodDescriptor().getFullMethodName())
+        ? Status.UNAVAILABLE.withDescription(
+            "etcdserver: too many requests for a login: " + overload.get())
+        : status;
   }
 
   /** Ends the call without a response, because the client has gone. Must run on the event loop. */

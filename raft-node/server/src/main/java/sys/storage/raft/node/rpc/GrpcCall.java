@@ -174,7 +174,13 @@ final class GrpcCall extends ApiCall {
 
   private Message parse(Payload request) throws IOException {
     try (request) {
-      return requestType.getParserForType().parseFrom(request.toByteBuffer());
+      try {
+        return requestType.getParserForType().parseFrom(request.toByteBuffer());
+      } catch (InvalidProtocolBufferException malformed) {
+        // A tiny request has not been weighed, and may exceed the limit of nesting.
+        var _ = RequestWeight.of(requestType.getDescriptorForType(), request);
+        throw malformed;
+      }
     }
   }
 

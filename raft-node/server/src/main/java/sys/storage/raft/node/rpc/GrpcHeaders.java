@@ -13,6 +13,7 @@ import io.netty.handler.codec.http2.ReadOnlyHttp2Headers;
 import io.netty.util.AsciiString;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -135,7 +136,7 @@ final class GrpcHeaders {
       trailers.add(HttpHeaderNames.CONTENT_TYPE, CONTENT);
     }
     trailers.addInt(STATUS, status.getCode().value());
-    EtcdErrorText error = ErrorTexts.of(status, more);
+    EtcdErrorText error = EtcdErrorText.of(Objects.requireNonNullElse(status.getDescription(), ""));
     if (!error.message().isEmpty()) {
       trailers.add(MESSAGE, percentEncoded(error.message()));
     }

@@ -27,7 +27,7 @@ public final class RequestWeight {
   /** A request is in memory as a message, as a command and as a log entry. */
   private static final int COPIES = 3;
 
-  /** Protobuf's parser refuses deeper messages. */
+  /** Protobuf's parser refuses deeper messages, in a request as in the log. */
   private static final int MAX_DEPTH = 100;
 
   private long fields;
@@ -46,6 +46,22 @@ public final class RequestWeight {
           .asRuntimeException();
     }
     return bytes * COPIES + fields * FIELD_BYTES;
+  }
+
+  /**
+   * Checks how many messages enclose a message. Only transactions can be nested, and each takes two
+   * levels.
+   *
+   * @throws StatusRuntimeException if they are too many
+   */
+  public static void requireDepth(int depth) {
+    if (depth > MAX_DEPTH) {
+      throw Status.INVALID_ARGUMENT
+          .withDescription(
+              "etcdserver: request is too large: transactions are nested %d deep at most"
+                  .formatted(MAX_DEPTH / 2))
+          .asRuntimeException();
+    }
   }
 
   /** Returns the weight of an encoded message. */
@@ -73,8 +89,8 @@ public final class RequestWeight {
       int wireType = WireFormat.getTagWireType(tag);
       if (wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED
           && field != null
-          && field.getType() == FieldDescriptor.Type.MESSAGE
-          && depth < MAX_DEPTH) {
+          && field.getType() == FieldDescriptor.Type.MESSAGE) {
+        requireDepth(depth + 1);
         int outer = in.pushLimit(in.readRawVarint32());
         count(field.getMessageType(), in, depth + 1);
         in.popLimit(outer);

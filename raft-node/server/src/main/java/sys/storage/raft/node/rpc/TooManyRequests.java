@@ -5,9 +5,9 @@ import java.util.Optional;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
 
 /**
- * The refusal of a request by one of the member's limits. A refused stream of watches or renewals
- * gets {@code UNAVAILABLE}, so that its client opens it again. If a stream has watches already,
- * only the additional watch is cancelled.
+ * The refusal of a request by one of the member's limits. A refused login, or stream of watches or
+ * renewals, gets {@code UNAVAILABLE}, so that its client tries again. If a stream has watches
+ * already, only the additional watch is cancelled.
  */
 public final class TooManyRequests {
 

@@ -71,6 +71,20 @@ public final class EnvironmentVariables {
         .isPresent();
   }
 
+  /**
+   * Refuses a variable whose name has kept the byte-order mark of its file. Its default, such as
+   * another data directory, would apply in silence.
+   */
+  public void checkNames() {
+    for (String name : values.keySet()) {
+      if (name.startsWith("\uFEFFRAFT_")) {
+        throw new IllegalArgumentException(
+            "the variable %s begins with a byte-order mark: save its file as UTF-8 without one"
+                .formatted(name));
+      }
+    }
+  }
+
   /** Returns a warning for each ignored variable. Values are left out, as they may be secrets. */
   public List<String> warnings(CommandSpec command) {
     List<String> known = Stream.concat(WITHOUT_FLAG.stream(), variablesOf(command)).toList();

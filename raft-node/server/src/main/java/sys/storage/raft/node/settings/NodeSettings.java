@@ -419,6 +419,7 @@ public final class NodeSettings {
    * @throws IllegalArgumentException when a value is out of range; the message is for the user
    */
   public void check() {
+    require(!dataDir.toString().isEmpty(), "--data-dir is empty: name a directory");
     require(
         PLACE.matcher(place).matches(),
         "--place '%s' must consist of at most 63 letters, digits, '-', '_' and '.'"

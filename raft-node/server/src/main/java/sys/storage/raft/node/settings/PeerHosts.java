@@ -72,7 +72,7 @@ public record PeerHosts(Map<String, String> listed, String template) {
     return host.contains("_") ? ". Give the container a host name without '_', and use that" : "";
   }
 
-  static boolean isHost(String host) {
+  public static boolean isHost(String host) {
     try {
       return bracketed(host).equals(new URI("http://" + bracketed(host) + ":1").getHost());
     } catch (URISyntaxException e) {

@@ -4,7 +4,7 @@ import java.util.regex.Pattern;
 
 /** Keeps text from users and other programs on one line of a terminal or a log. */
 public final class Printable {
-  private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
+  private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\uFEFF]");
 
   private Printable() {}
 

@@ -233,6 +233,11 @@ final class StreamConnection {
       error(asked, Status.NO_LEADER, node.self().name() + " belongs to no cluster yet");
       return;
     }
+    Optional<String> distrust = node.distrust();
+    if (distrust.isPresent()) {
+      error(asked, Status.NO_LEADER, distrust.get());
+      return;
+    }
     try {
       Key key = Key.of(request.key());
       if (!RequestParser.isKeyText(request.key())) {

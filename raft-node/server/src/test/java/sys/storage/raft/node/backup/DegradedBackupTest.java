@@ -1,6 +1,7 @@
 package sys.storage.raft.node.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.disk.MemoryDisk;
@@ -78,14 +80,20 @@ class DegradedBackupTest {
   }
 
   @Test
-  void aSnapshotWithoutAMajorityMeetsItsDeadlineAndEveryLaterStepWarns() throws Exception {
+  @Tag("long")
+  void withoutAMajorityOnlyARescueSavesAndEveryLaterStepWarns() throws Exception {
     try (var cluster = TestCluster.withEtcd(directory.resolve("data"), 2)) {
       cluster.stop("n1");
       Duration timeout = Patience.stretched(Duration.ofSeconds(4));
-      byte[] saved =
-          Maintenance.call(
-              cluster.node("n0"), it -> Maintenance.save(it.withDeadlineAfter(timeout)));
-      Files.write(program.store().resolve("saved.db"), saved);
+      assertThatThrownBy(() ->
+              Maintenance.call(
+                  cluster.node("n0"), it -> Maintenance.save(it.withDeadlineAfter(timeout))))
+          .hasMessageContainingAll(
+              "UNAVAILABLE", "no majority", "raft-node backup --allow-unconfirmed");
+      program.backup(0, cluster, "rescue", "1", "--allow-unconfirmed");
+      Files.move(
+          program.store().resolve("demo-11111111/rescue.snapshot"),
+          program.store().resolve("saved.db"));
     }
 
     assertThat(tryBackup(3, "saved.db")).contains(WARNING, "\"good\":false");

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -124,7 +125,9 @@ class EtcdCopyBackupTest {
   private ImportedState export(String name) throws IOException {
     archive.backUp(name, state, TAKEN);
     Path file = directory.resolve(name + ".db");
-    var contents = EtcdExport.convert(directory.resolve(name), file, ProgressListener.UNSEEN);
+    var contents =
+        EtcdExport.convert(
+            directory.resolve(name), file, Optional.empty(), ProgressListener.UNSEEN);
     try (EtcdFile etcd = EtcdFile.open(file, ProgressListener.UNSEEN)) {
       assertThat(etcd.revision()).isEqualTo(EtcdRevisions.toEtcd(state.revision()));
       assertThat(etcd.keys()).isEqualTo(state.size());

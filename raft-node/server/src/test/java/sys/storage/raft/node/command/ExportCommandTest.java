@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,14 +50,16 @@ class ExportCommandTest {
     }
   }
 
-  private static String export(int exitCode, Path from, Path to) {
+  private static String export(int exitCode, Path from, Path to, String... flags) {
     var said = new StringWriter();
     var out = new PrintWriter(said, true);
     int code =
         Main.commandLine()
             .setOut(out)
             .setErr(out)
-            .execute("export", from.toString(), to.toString());
+            .execute(
+                Stream.concat(Stream.of("export", from.toString(), to.toString()), Stream.of(flags))
+                    .toArray(String[]::new));
     assertThat(code).as("%s", said).isEqualTo(exitCode);
     return said.toString();
   }
@@ -69,7 +72,8 @@ class ExportCommandTest {
 
   @Test
   void theFileHoldsWhatTheCommandReports() throws IOException {
-    assertThat(export(0, source, file)).contains("revision " + revision + ": 2 keys, 1 leases");
+    assertThat(export(0, source, file, "--writers-stopped"))
+        .contains("revision " + revision + ": 2 keys, 1 leases");
 
     try (EtcdFile etcd = EtcdFile.open(file, ProgressListener.UNSEEN)) {
       assertThat(etcd.revision()).isEqualTo(revision);
@@ -122,11 +126,20 @@ class ExportCommandTest {
   }
 
   @Test
-  void aDatabaseOfEtcdIsCopiedAndGetsItsHash() throws IOException {
-    byte[] saved = Recorded.snapshot("3.6");
-    Files.write(source, Arrays.copyOf(saved, saved.length - HASH_BYTES));
+  void anExportSkipsTheRevisionsThatClientsMayHaveSeen() throws IOException {
+    assertThat(export(0, source, file)).contains("so that no revision is used twice");
+    try (EtcdFile etcd = EtcdFile.open(file, ProgressListener.UNSEEN)) {
+      assertThat(etcd.revision()).isGreaterThan(revision + 1_000_000);
+      assertThat(etcd.keys()).isEqualTo(2);
+    }
+  }
 
-    assertThat(export(0, source, file)).contains("in etcd's format already");
+  @Test
+  void aDatabaseOfEtcdGetsItsHashOnlyIfTheUserInsists() throws IOException {
+    byte[] saved = Recorded.snapshot("3.6");
+    assertThat(refusal(Arrays.copyOf(saved, saved.length - HASH_BYTES)))
+        .contains("may lack acknowledged writes", "--skip-hash-check");
+    assertThat(export(0, source, file, "--skip-hash-check")).contains("in etcd's format already");
     assertThat(Files.readAllBytes(file)).isEqualTo(saved);
   }
 

@@ -13,9 +13,16 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 import sys.storage.raft.node.Main;
+import sys.storage.raft.node.backup.BackupCommands;
 import sys.storage.raft.node.etcdfile.Recorded;
 import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
 
@@ -67,6 +74,49 @@ class RestoreCommandTest {
       var _ = channel.write(new ByteBuffer[] {pages, ByteBuffer.wrap(hash.digest())});
     }
     assertThat(refusal(file)).contains(file + " is not a valid snapshot: ");
+  }
+
+  @Test
+  void aCopyOfEtcdsDatabaseNeedsInsisting() throws IOException {
+    byte[] saved = Recorded.snapshot("3.6");
+    Path copy = Files.write(directory.resolve("db"), Arrays.copyOf(saved, saved.length - 32));
+
+    assertThat(refusal(copy)).contains("may lack acknowledged writes", "--skip-hash-check");
+    assertThat(
+            Main.commandLine()
+                .execute(
+                    "restore",
+                    copy.toString(),
+                    "--skip-hash-check",
+                    "--name=n9",
+                    "--data-dir=" + directory.resolve("new")))
+        .isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"tar cf packed", "tar czf packed", "jar cMf packed", "jar c0Mf packed"})
+  void aPackedSnapshotIsToBeUnpacked(String packer) throws Exception {
+    Path snapshot = Recorded.snapshot("3.6", directory);
+    var command =
+        new ArrayList<>(
+            List.of(
+                packer.replace("jar", System.getProperty("java.home") + "/bin/jar").split(" ")));
+    command.add(String.valueOf(snapshot.getFileName()));
+    assertThat(new ProcessBuilder(command).directory(directory.toFile()).start().waitFor())
+        .isZero();
+    var said = new StringWriter();
+    CommandLine program = Main.commandLine();
+    BackupCommands.addTo(program, "try-backup");
+
+    assertThat(refusal(directory.resolve("packed"))).containsIgnoringCase("unpack it");
+    assertThat(
+            program
+                .setErr(new PrintWriter(said, true))
+                .execute("try-backup", "--store=" + directory, "--backup=packed"))
+        .isEqualTo(1);
+    assertThat(said.toString())
+        .containsIgnoringCase("unpack it")
+        .containsPattern("(^|\\s)packed (is|has)");
   }
 
   @Test

@@ -3,6 +3,7 @@ package sys.storage.raft.node.etcd;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static sys.storage.harness.patience.Eventually.await;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -11,9 +12,11 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.etcd.api.AlarmType;
@@ -21,6 +24,9 @@ import sys.storage.raft.etcd.api.CompactionRequest;
 import sys.storage.raft.etcd.api.HashKVRequest;
 import sys.storage.raft.etcd.api.HashKVResponse;
 import sys.storage.raft.etcd.api.MaintenanceGrpc;
+import sys.storage.raft.etcd.api.WatchCreateRequest;
+import sys.storage.raft.etcd.api.WatchGrpc;
+import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.snapshot.SnapshotInput;
 import sys.storage.raft.node.state.StateMachine;
@@ -49,6 +55,50 @@ class DivergenceTest {
       replaceInMemory(leader, "wrong", "right");
       cluster.stop(cluster.follower().id().name());
       Maintenance.awaitAlarms(cluster.nodes());
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void aDivergedMemberStepsAsideAndServesNoKeys(@TempDir Path directory) throws Exception {
+    try (var cluster = TestCluster.withEtcd(directory, 3)) {
+      TestNode wrong = cluster.leader();
+      EtcdClient client = cluster.etcd(wrong);
+      client.put("k", "right");
+      var watch = WatchGrpc.newBlockingV2Stub(client.channel()).watch();
+      watch.write(
+          WatchRequest.newBuilder()
+              .setCreateRequest(WatchCreateRequest.newBuilder().setKey(EtcdClient.bytes("quiet")))
+              .build());
+      assertThat(watch.read().getCreated()).isTrue();
+      replaceInMemory(wrong, "right", "wrong");
+      client.put("other", "v");
+
+      await()
+          .until(() -> Http.get(wrong.api().resolve("/health/ready")).body().contains("differs"));
+      assertThatThrownBy(() -> client.get("k")).hasMessageContainingAll("UNAVAILABLE", "differs");
+      assertThatThrownBy(watch::read).hasMessageContaining("differs");
+      assertThatThrownBy(() -> Maintenance.call(wrong, Maintenance::save))
+          .hasMessageContaining("differs");
+      for (String path :
+          List.of("/kv/k", "/kv/k?consistency=local", "/kv", "/watch", "/get_all_data")) {
+        assertThat(Http.get(wrong.api().resolve(path)).statusCode()).as(path).isEqualTo(503);
+      }
+      assertThat(Http.get(wrong.api().resolve("/health/live")).statusCode()).isEqualTo(200);
+      await().until(() -> cluster.leader() != wrong);
+      assertThat(Http.get(cluster.leader().api().resolve("/kv/k")).body()).contains("right");
+
+      replaceInMemory(wrong, "wrong", "right");
+      await().until(() -> Http.get(wrong.api().resolve("/kv/k")).body().contains("right"));
+    }
+  }
+
+  @Test
+  void aMemberWithoutAMajorityListsNoData(@TempDir Path directory) throws Exception {
+    try (var cluster = TestCluster.of(directory, 2)) {
+      TestNode left = cluster.follower();
+      cluster.stop(cluster.leader().id().name());
+      assertThat(Http.get(left.api().resolve("/get_all_data")).statusCode()).isEqualTo(503);
     }
   }
 

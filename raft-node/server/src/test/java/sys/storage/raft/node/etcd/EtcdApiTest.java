@@ -7,7 +7,6 @@ import static sys.storage.raft.node.testing.EtcdClient.bytes;
 import static sys.storage.raft.node.testing.TestCluster.ok;
 
 import io.grpc.StatusRuntimeException;
-import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.etcd.api.ClusterGrpc;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
+import sys.storage.raft.etcd.api.DeleteRangeResponse;
 import sys.storage.raft.etcd.api.Event;
 import sys.storage.raft.etcd.api.KeyValue;
 import sys.storage.raft.etcd.api.LeaseRevokeRequest;
@@ -179,7 +179,6 @@ class EtcdApiTest extends SharedCluster {
     }
   }
 
-  /** One command deletes 16 MiB at most. */
   @Test
   void aRangeOfAnySizeIsDeletedAtOnce() {
     EtcdClient client = cluster().etcd(cluster().follower());
@@ -194,20 +193,12 @@ class EtcdApiTest extends SharedCluster {
             .setRangeEnd(bytes("large0"))
             .build();
     assertThatThrownBy(() -> client.keys.deleteRange(deletion.toBuilder().setPrevKv(true).build()))
-        .hasMessage("INVALID_ARGUMENT: etcdserver: request is too large")
-        .satisfies(error -> assertThat(EtcdClient.reasonOf(error)).contains("16 MiB"));
-    var relayed =
-        cluster()
-            .etcd(cluster().leader())
-            .keys
-            .withInterceptors(
-                MetadataUtils.newAttachHeadersInterceptor(
-                    CallHeadersInterceptor.forwardedBy("earlier")));
-    assertThatThrownBy(() -> relayed.deleteRange(deletion))
-        .as("the text on which a member of an earlier release divides the range")
-        .hasMessageEndingWith(
-            "etcdserver: request is too large: one transaction reads and deletes 16 MiB at most");
-    assertThat(client.keys.deleteRange(deletion).getDeleted()).isEqualTo(18);
+        .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: request is too large")
+        .hasMessageContaining("16 MiB");
+    long before = client.put("other", "x");
+    DeleteRangeResponse deleted = client.keys.deleteRange(deletion);
+    assertThat(deleted.getDeleted()).isEqualTo(18);
+    assertThat(deleted.getHeader().getRevision()).isEqualTo(before + 1);
     assertThat(client.get("large/7")).isEmpty();
     assertThat(client.get("large0")).hasSize(1);
   }

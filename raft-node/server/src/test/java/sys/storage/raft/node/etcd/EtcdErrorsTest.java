@@ -3,7 +3,6 @@ package sys.storage.raft.node.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.CaseFormat;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import sys.storage.raft.node.member.RetryableRefusal;
-import sys.storage.raft.node.rpc.ErrorTexts;
 import sys.storage.raft.node.state.command.EtcdErrorText;
 import sys.storage.raft.node.state.command.EtcdFailure;
 
@@ -107,7 +105,7 @@ class EtcdErrorsTest {
   }
 
   private static void assertAsInEtcd(Status status) {
-    String message = ErrorTexts.of(status, new Metadata()).message();
+    String message = EtcdErrorText.of(String.valueOf(status.getDescription())).message();
     if (!isOurOwn(message)) {
       assertThat(known.get(message)).as(message).isEqualTo(status.getCode());
     }

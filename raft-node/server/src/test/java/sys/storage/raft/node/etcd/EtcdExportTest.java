@@ -52,7 +52,7 @@ class EtcdExportTest {
   private final TestNode member;
   private final EtcdClient ours;
 
-  private record Restored(String address, EtcdClient client, long firstWatched) {}
+  private record Restored(RealEtcd server, String address, EtcdClient client, long firstWatched) {}
 
   EtcdExportTest(@TempDir Path directory) throws IOException {
     this.directory = directory;
@@ -110,10 +110,10 @@ class EtcdExportTest {
 
   private Restored moveBack() throws Exception {
     etcdctl(0, member.etcd(), "snapshot save saved");
-    return exportAndRestore();
+    return exportAndRestore(true);
   }
 
-  private Restored exportAndRestore() throws Exception {
+  private Restored exportAndRestore(boolean writersStopped) throws Exception {
     String said =
         run(
             0,
@@ -126,6 +126,7 @@ class EtcdExportTest {
             System.getProperty("java.class.path"),
             Main.class.getName(),
             "export",
+            "--writers-stopped=" + writersStopped,
             "saved",
             "etcd.db");
     Path tool = restorer();
@@ -135,7 +136,7 @@ class EtcdExportTest {
     closer.register(etcd::close);
     long first =
         Long.parseLong(FIRST_WATCHED.matcher(said).results().findFirst().orElseThrow().group(1));
-    return new Restored(etcd.address(), connect(etcd.address()), first);
+    return new Restored(etcd, etcd.address(), connect(etcd.address()), first);
   }
 
   private static Inbox<WatchResponse> watch(EtcdClient client, long from) throws Exception {
@@ -190,6 +191,53 @@ class EtcdExportTest {
   }
 
   @Test
+  void aWatchThatHasSeenLaterRevisionsIsCancelled() throws Exception {
+    ours.put("k", "saved");
+    etcdctl(0, member.etcd(), "snapshot save saved");
+    long seen = ours.put("k", "later");
+
+    Restored etcd = exportAndRestore(false);
+
+    assertThat(etcd.client.get("k").getFirst().getValue()).isEqualTo(bytes("saved"));
+    assertThat(etcd.client.put("k", "new")).isGreaterThan(seen + 1_000_000);
+    assertThat(watch(etcd.client, seen + 1).next().getCompactRevision()).isPositive();
+  }
+
+  @Test
+  void aKeyThatOneRevisionDeletesAndWritesSurvivesACompactionAndARestart() throws Exception {
+    ours.put("a", "1");
+    ours.put("b", "1");
+    long revision =
+        ours.keys
+            .txn(
+                TxnRequest.newBuilder()
+                    .addSuccess(
+                        RequestOp.newBuilder()
+                            .setRequestDeleteRange(
+                                DeleteRangeRequest.newBuilder()
+                                    .setKey(bytes("a"))
+                                    .setRangeEnd(bytes("\0"))))
+                    .addSuccess(
+                        RequestOp.newBuilder()
+                            .setRequestPut(PutRequest.newBuilder().setKey(bytes("b"))))
+                    .build())
+            .getHeader()
+            .getRevision();
+    Restored etcd = moveBack();
+    etcd.client.answer(
+        CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build());
+    List.of(ours, etcd.client).forEach(it -> it.put("c", ""));
+    etcd.server.process().destroy();
+    etcd.server.process().waitFor();
+
+    try (RealEtcd again = RealEtcd.start(directory)) {
+      EtcdClient client = connect(again.address());
+      assertThat(client.get("a")).isEmpty();
+      assertThat(client.get("b")).isEqualTo(ours.get("b"));
+    }
+  }
+
+  @Test
   void anEmptyStoreContinuesAtItsRevision() throws Exception {
     Restored etcd = moveBack();
 
@@ -231,7 +279,7 @@ class EtcdExportTest {
       etcdctl(0, member.etcd(), line);
     }
 
-    String etcd = exportAndRestore().address;
+    String etcd = exportAndRestore(true).address;
 
     assertThat(etcdctl(0, etcd, "--user=root:rp user list")).contains("alice\nmachine\nroot");
     assertThat(etcdctl(0, etcd, "--user=alice:ap put a/1 x")).contains("OK");

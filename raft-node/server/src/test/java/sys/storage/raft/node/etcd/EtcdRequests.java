@@ -136,6 +136,9 @@ public final class EtcdRequests {
       // With up to twelve keys, etcd also keeps keys that compare as equal in ascending order.
       range.setSortOrderValue(random.nextInt(oneIn(40) ? 4 : 3));
       range.setSortTargetValue(random.nextInt(oneIn(40) ? 6 : 5));
+      if (range.getSortOrderValue() == 0 && range.getLimit() > 0) {
+        range.setSortOrder(RangeRequest.SortOrder.ASCEND); // etcd would apply the limit first.
+      }
     }
     if (oneIn(6)) {
       range.setMinModRevision(bound());

@@ -76,8 +76,8 @@ class LargeRepliesTest {
       TxnRequest readsItsOwnWrite =
           reads(127, "new").addSuccess(0, RequestOp.newBuilder().setRequestPut(put)).build();
       assertThatThrownBy(() -> etcd.keys.txn(readsItsOwnWrite))
-          .hasMessage("INVALID_ARGUMENT: etcdserver: request is too large")
-          .satisfies(error -> assertThat(EtcdClient.reasonOf(error)).contains("16 MiB"));
+          .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: request is too large")
+          .hasMessageContaining("16 MiB");
 
       for (int i = 0; i < 60; i++) {
         assertThat(etcd.keys.txn(reads(3, "k").build()).getResponsesCount()).isEqualTo(3);

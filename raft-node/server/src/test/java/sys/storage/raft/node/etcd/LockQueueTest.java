@@ -80,6 +80,18 @@ class LockQueueTest extends SharedCluster {
     assertThat(waiting.get().getKey()).isNotEqualTo(held.getKey());
   }
 
+  @Test
+  void aWaiterFailsWhenItsOwnLeaseEnds() {
+    long lease = other().grant(60);
+    lock(one(), "outlived", one().grant(60));
+    CompletableFuture<LockResponse> waiting =
+        second("outlived", () -> lock(other(), "outlived", lease));
+
+    one().leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build());
+
+    assertThatThrownBy(waiting::get).hasMessageContaining("session is expired");
+  }
+
   /** With one lease for both, the second would take the place of the first. */
   @Test
   void aLockWithoutALeaseGetsOneOfItsOwn() throws Exception {

@@ -8,6 +8,7 @@ import static sys.storage.raft.node.testing.EtcdClient.bytes;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,7 @@ import sys.storage.raft.etcd.api.MaintenanceGrpc;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.StatusRequest;
 import sys.storage.raft.etcd.api.TxnRequest;
+import sys.storage.raft.node.testing.Http;
 import sys.storage.raft.node.testing.RealEtcd;
 
 /** Single obstacles of a move from a real etcd, without other load. */
@@ -86,6 +88,29 @@ class MoveObstaclesTest {
         stores ->
             assertThat(stores.run(4, "check"))
                 .contains("would lock out etcd's clients", "--access=open"));
+  }
+
+  @Test
+  void v2KeysStopASwitch() throws Exception {
+    assumeTrue(RealEtcd.isBefore("3.6.0"), "later releases have no v2 API");
+    following(
+        false,
+        List.of("--enable-v2"),
+        List.of(),
+        stores -> {
+          assertThat(stores.run(0, "check")).doesNotContain("v2 API");
+          URI key =
+              URI.create(
+                  "http://%s:%d/v2/keys/old?value=1"
+                      .formatted(stores.site.hosts.getFirst(), stores.etcd.port));
+          assertThat(Http.put(key, "").statusCode()).isEqualTo(201);
+
+          assertThat(stores.run(4, "check")).contains("keys in its v2 API");
+          assertThat(stores.run(1, "switch")).contains("keys in its v2 API", "--accept-risk");
+          try (var accepted = stores.members.command(List.of("--accept-risk"), "etcd", "switch")) {
+            assertThat(accepted.says(Stores.STOP_ETCD)).isTrue();
+          }
+        });
   }
 
   @Test

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raft.client.settings.UserText;
 import sys.storage.raft.client.tls.UnusableFileException;
 import sys.storage.raft.client.tls.UnusableFileException.Reason;
 
@@ -54,7 +55,7 @@ public final class FileWatch implements AutoCloseable {
   }
 
   /**
-   * Reads a file with one character for each byte, so that text in any encoding can be read.
+   * Reads a file. Without a byte-order mark, each byte is one character, so that DER can be read.
    *
    * @throws UnusableFileException also for a pipe, a device or a large file, which could block the
    *     thread or fill the heap
@@ -66,7 +67,7 @@ public final class FileWatch implements AutoCloseable {
         try (InputStream in = Files.newInputStream(file)) {
           byte[] bytes = in.readNBytes(MAX_BYTES + 1);
           if (bytes.length <= MAX_BYTES) {
-            return new String(bytes, ISO_8859_1);
+            return UserText.decode(bytes, ISO_8859_1);
           }
         }
       }
@@ -86,7 +87,7 @@ public final class FileWatch implements AutoCloseable {
     try (InputStream in = Files.newInputStream(file)) {
       return Files.isRegularFile(file)
           ? Optional.empty()
-          : Optional.of(new String(in.readNBytes(MAX_BYTES), ISO_8859_1));
+          : Optional.of(UserText.decode(in.readNBytes(MAX_BYTES), ISO_8859_1));
     } catch (IOException _) {
       return Optional.empty();
     }

@@ -63,7 +63,9 @@ record LoadedTlsConfig(
     String word = source.files().getOrDefault(file, byDefault).strip();
     if (!word.equals(byDefault) && !word.equals(other)) {
       throw new UnusableFileException(
-          file, Reason.INVALID, "is invalid: use '%s' or '%s'".formatted(other, byDefault));
+          file,
+          Reason.INVALID,
+          "is invalid: use '%s' or '%s', saved as UTF-8".formatted(other, byDefault));
     }
     return word;
   }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import sys.storage.raft.client.settings.UserText;
 
 /** Passes all arguments to the linearizability checker's own command. */
 @Command(
@@ -19,6 +20,6 @@ final class CheckCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     return sys.storage.harness.linearizability.command.CheckCommand.run(
-        arguments, System.out, System.err);
+        arguments, System.out, System.err, UserText::toUtf8);
   }
 }

@@ -224,9 +224,14 @@ class VotersCommandTest {
     awaitAnswer(1, "maintenance/alarm", it -> assertThat(it).contains("CORRUPT"));
     awaitAnswer(2, "maintenance/alarm", it -> assertThat(it).contains("CORRUPT"));
 
+    for (int number : List.of(1, 2)) {
+      awaitAnswer(number, "kv/range", it -> assertThat(it).contains("serves no keys"));
+    }
+
     wipe(2);
     awaitAnswer(
         1, "maintenance/alarm", it -> assertThat(it).contains("header").doesNotContain("CORRUPT"));
+    awaitAnswer(1, "kv/range", it -> assertThat(it).contains("key is not provided"));
     voters(0, "1 2");
     await().until(() -> Files.notExists(data(1).resolve("former-peers.json")));
   }

@@ -16,9 +16,9 @@ final class CheckArguments {
       usage: check [--model kv|register|queue|set|lock|list] [--format jepsen|jepsen-edn|porcupine|jsonl] [--failed-cas unequal|no-effect]
                    [--initial VALUE] [--read-nil nothing|anything] [--html OUT] [--svg OUT] [--millis N] [--workers N]
                    [--unpartitioned] [--quiet] FILE...
-        FILE             a history in UTF-8 or UTF-16; - reads the standard input
+        FILE             a history; - reads the standard input
         --model          the data type that the operations act on. jsonl supports every model (default: kv); porcupine
-                         supports kv; jepsen and jepsen-edn support registers with compare-and-set
+                         supports kv; jepsen and jepsen-edn support registers with compare-and-set, and lock
         --format         jepsen: jepsen.log or history.txt; jepsen-edn: history.edn; porcupine: EDN maps; jsonl: test-harness/linearizability/README.md
         --failed-cas     what :fail means for a :cas. unequal: the values differed, so a history in which they must have been equal
                          is a violation. no-effect: the operation had no effect, for any reason; this always applies if an error
@@ -122,7 +122,7 @@ final class CheckArguments {
       throw new IllegalArgumentException(
           "--initial is for the models kv and register, not for " + model);
     }
-    if (!model.equals(usual) && !format.equals("jsonl")) {
+    if (!model.equals(usual) && !format.equals("jsonl") && !(registers && model.equals("lock"))) {
       throw new IllegalArgumentException(
           "format %s contains operations of the model %s, not of %s"
               .formatted(format, usual, model));

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import sys.storage.harness.linearizability.Checker;
 import sys.storage.harness.linearizability.CheckerOptions;
 import sys.storage.harness.linearizability.format.DataType;
@@ -22,6 +23,7 @@ import sys.storage.harness.linearizability.format.Recording;
 import sys.storage.harness.linearizability.history.History;
 import sys.storage.harness.linearizability.history.Operation;
 import sys.storage.harness.linearizability.model.KeyValue;
+import sys.storage.harness.linearizability.model.Lock;
 import sys.storage.harness.linearizability.model.Model;
 import sys.storage.harness.linearizability.model.Register;
 import sys.storage.harness.linearizability.picture.Annotation;
@@ -44,9 +46,12 @@ public final class CheckCommand {
   private final CheckArguments arguments;
   private final PrintStream out;
   private final PrintStream errors;
+  private final UnaryOperator<byte[]> toUtf8;
   private boolean pictured;
 
-  private CheckCommand(CheckArguments arguments, PrintStream out, PrintStream errors) {
+  private CheckCommand(
+      CheckArguments arguments, PrintStream out, PrintStream errors, UnaryOperator<byte[]> toUtf8) {
+    this.toUtf8 = toUtf8;
     this.arguments = arguments;
     this.out = out;
     this.errors = errors;
@@ -58,6 +63,16 @@ public final class CheckCommand {
 
   /** Runs the command and returns its exit code. */
   public static int run(List<String> arguments, PrintStream out, PrintStream errors) {
+    return run(arguments, out, errors, UnaryOperator.identity());
+  }
+
+  /**
+   * Runs the command and returns its exit code.
+   *
+   * @param toUtf8 converts a file. The checker has no library that knows other encodings
+   */
+  public static int run(
+      List<String> arguments, PrintStream out, PrintStream errors, UnaryOperator<byte[]> toUtf8) {
     CheckArguments parsed;
     try {
       parsed = new CheckArguments(arguments);
@@ -70,7 +85,7 @@ public final class CheckCommand {
       out.print(CheckArguments.USAGE);
       return LEGAL;
     }
-    return new CheckCommand(parsed, out, errors).checkAll();
+    return new CheckCommand(parsed, out, errors, toUtf8).checkAll();
   }
 
   private int checkAll() {
@@ -118,7 +133,9 @@ public final class CheckCommand {
 
   private int check(Path file) throws IOException {
     String text =
-        file.equals(STANDARD_INPUT) ? HistoryText.read(System.in) : HistoryText.read(file);
+        HistoryText.decode(
+            toUtf8.apply(
+                file.equals(STANDARD_INPUT) ? System.in.readAllBytes() : Files.readAllBytes(file)));
     try {
       return check(file, text);
     } catch (FormatException e) {
@@ -132,6 +149,13 @@ public final class CheckCommand {
   }
 
   private int check(Path file, String text) throws IOException {
+    if (arguments.model.equals("lock") && arguments.format.startsWith("jepsen")) {
+      return check(
+          file,
+          new Lock(),
+          arguments.format.equals("jepsen") ? JepsenText.lock(text) : JepsenEdn.lock(text),
+          List.of());
+    }
     return switch (arguments.format) {
       case "jepsen" -> check(file, JepsenText.registers(text, arguments.failedCas));
       case "jepsen-edn" ->

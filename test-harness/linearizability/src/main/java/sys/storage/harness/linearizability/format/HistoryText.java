@@ -10,9 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Decodes the bytes of a history file, in any history format. Accepts UTF-8, and UTF-16 as Windows
- * saves it, with or without a byte-order mark. Accepts the line endings of any operating system.
- * The result has no byte-order mark, and its lines end in {@code \n}.
+ * Decodes the bytes of a history file in UTF-8, in any history format. The result has no byte-order
+ * mark, and its lines end in {@code \n}.
  */
 public final class HistoryText {
 
@@ -48,33 +47,18 @@ public final class HistoryText {
    * @throws FormatException if the encoding is invalid. The message locates the first invalid byte
    */
   public static String decode(byte[] bytes) {
-    Charset charset = charset(bytes);
-    String text = new String(bytes, charset);
+    String text = new String(bytes, StandardCharsets.UTF_8);
+    if (text.indexOf(0, 0, Math.min(text.length(), 4)) >= 0) {
+      throw FormatException.at(
+          1, "the file begins with a zero byte, as UTF-16 does; save it as UTF-8");
+    }
     if (text.indexOf(REPLACED) >= 0) {
-      refuseMalformed(bytes, charset);
+      refuseMalformed(bytes, StandardCharsets.UTF_8);
     }
     if (text.startsWith("\ufeff")) {
       text = text.substring(1);
     }
     return text.indexOf('\r') < 0 ? text : text.replace("\r\n", "\n").replace('\r', '\n');
-  }
-
-  /**
-   * Detects the encoding. Every format starts with an ASCII character, so a zero byte next to that
-   * character indicates UTF-16 even without a byte-order mark.
-   */
-  private static Charset charset(byte[] bytes) {
-    if (bytes.length >= 2) {
-      int first = bytes[0] & 0xff;
-      int second = bytes[1] & 0xff;
-      if ((first == 0xff && second == 0xfe) || (first != 0 && second == 0)) {
-        return StandardCharsets.UTF_16LE;
-      }
-      if ((first == 0xfe && second == 0xff) || (first == 0 && second != 0)) {
-        return StandardCharsets.UTF_16BE;
-      }
-    }
-    return StandardCharsets.UTF_8;
   }
 
   private static void refuseMalformed(byte[] bytes, Charset charset) {

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import sys.storage.harness.linearizability.history.History;
+import sys.storage.harness.linearizability.model.Lock;
 import sys.storage.harness.linearizability.model.Register.Input;
 import sys.storage.harness.linearizability.model.Register.Output;
 
@@ -34,6 +35,19 @@ public final class JepsenEdn {
    * @throws FormatException if an event is invalid, or is inconsistent with other events
    */
   public static JepsenRegisters registers(String file, FailedCas failedCas) {
+    return events(file, failedCas).registers();
+  }
+
+  /**
+   * Parses the history of one lock.
+   *
+   * @throws FormatException if an event is invalid, or is inconsistent with other events
+   */
+  public static History<Lock.Input, Boolean> lock(String file) {
+    return JepsenLock.of(events(file, FailedCas.NO_EFFECT));
+  }
+
+  private static JepsenEvents events(String file, FailedCas failedCas) {
     var events = new JepsenEvents();
     Edn.each(
         file,
@@ -48,7 +62,7 @@ public final class JepsenEdn {
                     event.get(":value") == null ? Edn.NIL : event.get(":value"),
                     given(event, ":error").orElse(""),
                     failedCas)));
-    return events.registers();
+    return events;
   }
 
   private static OptionalLong time(Map<?, ?> event) {

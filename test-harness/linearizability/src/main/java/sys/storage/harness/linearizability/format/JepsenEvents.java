@@ -6,15 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.ObjLongConsumer;
 import sys.storage.harness.linearizability.history.History;
 import sys.storage.harness.linearizability.history.HistoryBuilder;
 import sys.storage.harness.linearizability.model.KeyValue.Input;
 import sys.storage.harness.linearizability.model.KeyValue.Output;
 
 /**
- * Collects the events of a Jepsen register test, from a text log or an EDN file. The events are
- * interpreted only at the end, because it takes the whole file to tell whether {@code [0 1]} is a
- * key and a value.
+ * Collects the events of a Jepsen test, from a text log or an EDN file. The events are interpreted
+ * only at the end, because it takes the whole file to tell whether {@code [0 1]} is a key and a
+ * value.
  */
 final class JepsenEvents {
 
@@ -55,19 +56,24 @@ final class JepsenEvents {
    */
   JepsenRegisters registers() {
     boolean independent = independent();
-    boolean timed = events.stream().allMatch(event -> event.time().isPresent());
     HistoryBuilder<Input, Output> history = History.builder();
     Map<String, Call> open = new HashMap<>();
+    forEach((event, time) -> add(history, open, event, time, independent));
+    return new JepsenRegisters(FormatException.built(history), independent);
+  }
+
+  /** Passes on each event with its time, and locates an {@link IllegalArgumentException}. */
+  void forEach(ObjLongConsumer<Event> visit) {
+    boolean timed = events.stream().allMatch(event -> event.time().isPresent());
     long last = 0;
     for (Event event : events) {
       last = Math.max(last + 1, event.line());
       try {
-        add(history, open, event, timed ? event.time().getAsLong() : last, independent);
+        visit.accept(event, timed ? event.time().getAsLong() : last);
       } catch (IllegalArgumentException e) {
         throw FormatException.at(event.line(), e);
       }
     }
-    return new JepsenRegisters(FormatException.built(history), independent);
   }
 
   private static void add(
@@ -136,7 +142,8 @@ final class JepsenEvents {
       }
       default ->
           throw new IllegalArgumentException(
-              "unknown operation %s; a register has :read, :write, :cas".formatted(event.f()));
+              "unknown operation %s; a register has :read, :write, :cas, and a lock needs --model lock"
+                  .formatted(event.f()));
     };
   }
 

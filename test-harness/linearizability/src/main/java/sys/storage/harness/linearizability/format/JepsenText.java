@@ -6,6 +6,7 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sys.storage.harness.linearizability.history.History;
+import sys.storage.harness.linearizability.model.Lock;
 import sys.storage.harness.linearizability.model.Register.Input;
 import sys.storage.harness.linearizability.model.Register.Output;
 
@@ -56,6 +57,19 @@ public final class JepsenText {
    * @throws FormatException if an event is invalid, or is inconsistent with other events
    */
   public static JepsenRegisters registers(String file, Optional<FailedCas> failedCas) {
+    return events(file, failedCas).registers();
+  }
+
+  /**
+   * Parses the history of one lock.
+   *
+   * @throws FormatException if an event is invalid, or is inconsistent with other events
+   */
+  public static History<Lock.Input, Boolean> lock(String file) {
+    return JepsenLock.of(events(file, Optional.empty()));
+  }
+
+  private static JepsenEvents events(String file, Optional<FailedCas> failedCas) {
     var events = new JepsenEvents();
     List<Numbered> lines = Numbered.of(file);
     List<Message> logged = lines.stream().flatMap(line -> logged(line).stream()).toList();
@@ -70,7 +84,7 @@ public final class JepsenText {
         event(message, failedCas.orElse(message.failedCas())).ifPresent(events::add);
       }
     }
-    return events.registers();
+    return events;
   }
 
   private static Optional<Message> logged(Numbered line) {

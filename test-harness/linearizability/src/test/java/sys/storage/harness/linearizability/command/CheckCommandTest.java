@@ -14,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CheckCommandTest {
@@ -119,11 +120,35 @@ class CheckCommandTest {
         .contains("line 1: ");
   }
 
+  @ParameterizedTest
+  @CsvSource({":release, :ok, 0", ":release, :info, 0", ":release, :fail, 1", ":acquire, :fail, 1"})
+  void aLockOfJepsenIsFreeOnlyAfterARelease(
+      String function, String outcome, int exitCode, @TempDir Path folder) throws IOException {
+    List<String> events =
+        List.of(
+            "0 :invoke :acquire",
+            "0 :ok :acquire",
+            "0 :invoke " + function,
+            "0 %s %s".formatted(outcome, function),
+            "1 :invoke :acquire",
+            "1 :ok :acquire");
+    Path text = Files.write(folder.resolve("history.txt"), events);
+    Path edn =
+        Files.write(
+            folder.resolve("history.edn"),
+            events.stream()
+                .map(it -> "{:process %s, :type %s, :f %s}".formatted((Object[]) it.split(" ")))
+                .toList());
+    assertThat(run("--format", "jepsen", "--model", "lock", text.toString())).isEqualTo(exitCode);
+    assertThat(run("--format", "jepsen-edn", "--model", "lock", edn.toString()))
+        .isEqualTo(exitCode);
+  }
+
   @Test
   void theStandardInputIsReadLikeAFile() {
     InputStream before = System.in;
     try {
-      System.setIn(new ByteArrayInputStream(STALE.getBytes(StandardCharsets.UTF_16LE)));
+      System.setIn(new ByteArrayInputStream(STALE.getBytes(StandardCharsets.UTF_8)));
       assertThat(run("--format", "jepsen", "-")).isEqualTo(1);
       System.setIn(InputStream.nullInputStream());
       assertThat(run("--format", "jepsen", "-")).isEqualTo(2);

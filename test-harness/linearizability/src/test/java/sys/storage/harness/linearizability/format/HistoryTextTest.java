@@ -15,12 +15,17 @@ class HistoryTextTest {
 
   private static final String LINES = "{\"value\":\"größer €, 😀 \ufffd\"}\n\nlast\n";
 
+  @Test
+  void aMarkIsDropped() {
+    assertThat(HistoryText.decode(("\ufeff" + LINES).getBytes(StandardCharsets.UTF_8)))
+        .isEqualTo(LINES);
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-  void theEncodingIsSeenWithAndWithoutAMark(String name) {
-    Charset charset = Charset.forName(name);
-    assertThat(HistoryText.decode(LINES.getBytes(charset))).isEqualTo(LINES);
-    assertThat(HistoryText.decode(("\ufeff" + LINES).getBytes(charset))).isEqualTo(LINES);
+  @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-16BE"})
+  void anotherEncodingIsNamed(String name) {
+    assertThatThrownBy(() -> HistoryText.decode(LINES.getBytes(Charset.forName(name))))
+        .hasMessageContainingAll("UTF-16", "save it as UTF-8");
   }
 
   @ParameterizedTest

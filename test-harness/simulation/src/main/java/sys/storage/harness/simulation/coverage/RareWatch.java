@@ -12,6 +12,7 @@ import java.util.UUID;
 import sys.storage.harness.simulation.node.Command;
 import sys.storage.harness.simulation.node.LeaseCommand;
 import sys.storage.harness.simulation.node.Probe;
+import sys.storage.harness.simulation.node.SilenceCommand;
 import sys.storage.harness.simulation.node.Write;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Effects;
@@ -304,6 +305,7 @@ public final class RareWatch implements Probe {
                   !commands.add(new Sequence(write.client(), write.sequence())),
                   Rare.COMMAND_REPEATED);
           case LeaseCommand command -> leases.executed(command, reply);
+          case SilenceCommand _ -> {}
         }
       }
     }

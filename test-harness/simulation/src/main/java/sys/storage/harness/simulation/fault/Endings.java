@@ -34,6 +34,8 @@ public final class Endings {
   private static final double UNHEARD_SUCCESSOR_SHARE = 0.3;
   private static final int STALE_READS = 10;
   private static final int STALLS = 15;
+  private static final double HAND_OVERS_SHARE = 0.25;
+  private static final int HAND_OVERS = 12;
 
   /** Longer than an election and the longest lease together. */
   private static final Duration FREEZE = Duration.ofSeconds(3);
@@ -60,7 +62,9 @@ public final class Endings {
 
   /** Plays one ending or none. The cluster must have recovered from all earlier faults. */
   public void play(boolean withLeases) {
-    if (withLeases && draws.chance(LEADER_RETURNS_SHARE)) {
+    if (withLeases && draws.chance(HAND_OVERS_SHARE)) {
+      handOverRepeatedly();
+    } else if (withLeases && draws.chance(LEADER_RETURNS_SHARE)) {
       cluster.leader().ifPresent(this::leaveAndReturn);
     } else if (withLeases) {
       cluster.leader().ifPresent(this::slowDownAndFreeze);
@@ -68,6 +72,17 @@ public final class Endings {
       cluster.leader().ifPresent(this::sendOutdatedSnapshot);
     } else if (draws.chance(UNHEARD_SUCCESSOR_SHARE)) {
       cluster.leader().ifPresent(this::transferUnheard);
+    }
+  }
+
+  /** Changes the leader more often than a lease lasts. The clients die after a few changes. */
+  private void handOverRepeatedly() {
+    for (int i = 0; i < 2 * HAND_OVERS; i++) {
+      if (i == HAND_OVERS) {
+        perform.accept(new ClientStep.StopClients());
+      }
+      cluster.leader().ifPresent(leader -> transfer(leader, Optional.empty()));
+      runMillis(600, 950);
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import sys.storage.harness.simulation.node.Command;
 import sys.storage.harness.simulation.node.LeaseCommand;
+import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.lease.Lessor;
@@ -14,8 +15,8 @@ import sys.storage.raft.node.lease.Lessor;
 /**
  * A client's lease lasts for its full TTL, counted from when the client sent the last acknowledged
  * renewal. The TTL is measured on the fastest clock that a leader may have. Once faults have
- * stopped, the lease also expires soon after its TTL, except that each new leader restarts the TTL
- * of every lease.
+ * stopped, the lease also expires soon after its TTL. Changes of leader can make that twice the
+ * TTL, plus the time without a leader.
  */
 public final class LeasesEndInTime extends Invariant {
 
@@ -24,12 +25,20 @@ public final class LeasesEndInTime extends Invariant {
   /** Allows for two expiry checks by the leader, a refused proposal and its retry. */
   private static final long SLACK_NANOS = 4 * Lessor.LOOK_NANOS;
 
+  /** A successor measures the time in steps, and needs a step to record it. */
+  private static final long ELECTION_SLACK_NANOS = Lessor.LOOK_NANOS;
+
   private final LongSupplier now;
   private final double clockDrift;
   private final Map<Long, Lease> leases = new HashMap<>();
   private final NavigableMap<Long, Long> electedNanosByTerm = new TreeMap<>();
   private long executedIndex;
   private long leaderSinceNanos;
+  private long lastLedNanos;
+
+  /** The time without a leader that ended with each election, by the time of that election. */
+  private final NavigableMap<Long, Long> leaderlessNanos = new TreeMap<>();
+
   private long calmSinceNanos = Long.MAX_VALUE;
 
   /** The state of one lease ID. Successive leases may reuse the ID. */
@@ -138,6 +147,11 @@ public final class LeasesEndInTime extends Invariant {
     if (turn.elected()) {
       leaderSinceNanos = now.getAsLong();
       electedNanosByTerm.put(turn.after().term(), leaderSinceNanos);
+      leaderlessNanos.put(leaderSinceNanos, leaderSinceNanos - lastLedNanos);
+    }
+    if (turn.after().role() == Role.LEADER
+        && turn.after().commitIndex() == turn.after().lastIndex()) {
+      lastLedNanos = now.getAsLong();
     }
   }
 
@@ -171,6 +185,7 @@ public final class LeasesEndInTime extends Invariant {
           lease.ranOutNanos = now.getAsLong();
           check(member.id(), id, lease, lease.ranOutNanos);
           checkNotLate(member, id, lease);
+          checkNotProlonged(member, id, lease);
         } else {
           lease.givenBackNanos = now.getAsLong();
         }
@@ -187,6 +202,23 @@ public final class LeasesEndInTime extends Invariant {
         lasted <= (lease.seconds * SECOND + SLACK_NANOS) / (1 - clockDrift),
         member,
         "lease %d of %d s ends %.0f ns after it was renewed last, or a leader began",
+        id,
+        lease.seconds,
+        lasted);
+  }
+
+  private void checkNotProlonged(MemberHistory member, long id, Lease lease) {
+    long from = Math.max(lease.renewedNanos, calmSinceNanos);
+    double lasted =
+        now.getAsLong()
+            - (double) from
+            - leaderlessNanos.tailMap(from).values().stream()
+                .mapToLong(it -> it + ELECTION_SLACK_NANOS)
+                .sum();
+    require(
+        lasted <= (2 * lease.seconds * SECOND + SLACK_NANOS) / (1 - clockDrift),
+        member,
+        "lease %d of %d s has outlived its last renewal by %.0f ns with a leader",
         id,
         lease.seconds,
         lasted);

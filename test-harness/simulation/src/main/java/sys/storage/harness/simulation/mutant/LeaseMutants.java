@@ -11,6 +11,7 @@ import sys.storage.harness.mutation.Edit.CallReplaced;
 import sys.storage.harness.mutation.Edit.CallSkipped;
 import sys.storage.harness.mutation.Edit.CallsInstead;
 import sys.storage.harness.mutation.Edit.ConstantIs;
+import sys.storage.harness.mutation.Edit.Returns;
 import sys.storage.harness.mutation.Mutant;
 
 /** Mutants of the rules for the duration and expiry of client leases. */
@@ -59,6 +60,21 @@ final class LeaseMutants {
             "Renewals that arrived in time may still wait for their own round.",
             killedBy("RenewedLeasesLive"),
             server("lease.Lessor", new CallReplaced("whenAbleToRenew", "read", "readAtOnce"))),
+        mutant(
+            "a new leader gives a silent lease its full TTL",
+            "Frequent changes of leader then keep a dead client's lock for ever.",
+            killedBy("LeasesEndInTime"),
+            server("lease.LeaseExpiryTracker", new CallSkipped("shorten", "put"))),
+        mutant(
+            "the renewal of a silent lease is not logged",
+            "The next leader counts the time since before the renewal.",
+            killedBy("LeasesEndInTime"),
+            server("lease.Lessor", new CallGives("recorded", "contains", false))),
+        mutant(
+            "a renewal at a new leader does not protect a lease from its former silence",
+            "The client relies on the full TTL.",
+            killedBy("LeasesEndInTime"),
+            server("lease.LeaseExpiryTracker$Deadline", new Returns("promised", false))),
         mutant(
             "a lease is revoked only once",
             "The command may be refused or lost, and the number may be used again.",

@@ -22,7 +22,34 @@ final class StateMutants {
             "a deletion leaves a quota's counters as they are",
             "A tenant that has cleaned up is still refused.",
             killedBy("QuotasCountTheirPrefix"),
-            server("state.keyspace.Keyspace", new CallSkipped("delete", "count"))),
+            server("state.keyspace.Keyspace", new CallSkipped("discount", "count"))),
+        mutant(
+            "a large lease ends in several revisions",
+            "Readers see a part of its keys.",
+            killedBy("DeletionsAreWhole"),
+            server("state.etcd.EtcdExecutor", new CallGives("revoke", "isActiveAt", false))),
+        mutant(
+            "a deletion that the history omits is hidden from its watches",
+            "Their clients keep the deleted keys for ever.",
+            killedBy("WatchesSurviveDeletions"),
+            server("state.KeyValueState", new CallGives("changes", "isEmpty", true))),
+        mutant(
+            "a deletion that the history omits cancels the watches between its keys",
+            "One team's lease ends the watches of another.",
+            killedBy("WatchesSurviveDeletions"),
+            server("state.history.KeySpans", new CallSkipped("ranges", "forEach"))),
+        mutant(
+            "a snapshot goes on after a deletion that the history omits",
+            "It lacks keys that existed at its revision.",
+            killedBy("SnapshotsAreWhole"),
+            server("state.KeyValueState", new CallGives("reading", "lastOmission", 0L))),
+        mutant(
+            "a member that omits a deletion keeps the earlier revisions readable",
+            "A transaction that reads them is refused only by the other members.",
+            killedBy("StatesAgree"),
+            server(
+                "state.keyspace.HistoryCompactor",
+                new CallGives("applyLimits", "lastOmission", 0L))),
         mutant(
             "a snapshot lacks the quotas",
             "A member that restarts accepts writes which the others refuse.",

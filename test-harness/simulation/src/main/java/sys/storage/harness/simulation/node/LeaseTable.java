@@ -10,6 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import sys.storage.raft.node.state.keyspace.LeaseJournal;
+import sys.storage.raft.node.state.keyspace.LeaseSilence;
 
 /** The granted leases and the keys attached to them. */
 final class LeaseTable {
@@ -18,6 +19,7 @@ final class LeaseTable {
   private static final int JOURNAL_CAPACITY = 2;
 
   private final SortedMap<Long, Lease> leases = new TreeMap<>();
+  private final LeaseSilence silence = new LeaseSilence();
   private LeaseJournal journal = new LeaseJournal(JOURNAL_CAPACITY);
 
   private record Lease(long seconds, SortedSet<Integer> keys) {}
@@ -32,12 +34,24 @@ final class LeaseTable {
             Lease lease = leases.get(id);
             yield lease != null && lease.keys().add(key);
           }
-          case LeaseCommand.Revoke revoke -> leases.remove(revoke.id()) != null;
+          case LeaseCommand.Revoke revoke -> {
+            silence.remove(revoke.id());
+            yield leases.remove(revoke.id()) != null;
+          }
         };
     if (done && !(command instanceof LeaseCommand.Attach)) {
       journal.add(command.id());
     }
     return LeaseCommand.reply(done);
+  }
+
+  byte[] execute(SilenceCommand command) {
+    silence.record(command.news(), leases.keySet().stream().mapToLong(Long::longValue));
+    return LeaseCommand.reply(true);
+  }
+
+  LeaseSilence silence() {
+    return silence;
   }
 
   LeaseJournal.Changes changes(LeaseJournal.Position since) {
@@ -63,11 +77,11 @@ final class LeaseTable {
 
   /** A hash of the leases, or 0 if there are none. */
   long hash() {
-    return leases.hashCode();
+    return leases.hashCode() + silence.millis().mapToLong(Object::hashCode).sum();
   }
 
-  /** Writes the leases. An empty table writes no bytes. */
   void writeTo(DataOutputStream out) throws IOException {
+    out.write(silence.encode());
     for (Map.Entry<Long, Lease> lease : leases.entrySet()) {
       out.writeByte(lease.getValue().keys().size());
       out.writeLong(lease.getKey());
@@ -80,6 +94,7 @@ final class LeaseTable {
 
   /** Replaces the leases with those in the stream, which is read to its end. */
   void readFrom(DataInputStream in) throws IOException {
+    silence.readFrom(in);
     leases.clear();
     journal = new LeaseJournal(JOURNAL_CAPACITY);
     for (int keys = in.read(); keys >= 0; keys = in.read()) {

@@ -5,11 +5,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import sys.storage.raft.etcd.api.LeaseSilenceRequest;
 import sys.storage.raft.node.lease.Lessor;
+import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.keyspace.LeaseJournal;
+import sys.storage.raft.node.state.keyspace.LeaseSilence;
 
 /** The leases of a {@link RegisterMachine}, which has no users and no permissions. */
 record RegisterLeases(LeaseTable table) implements Lessor.Leases {
@@ -60,5 +63,17 @@ record RegisterLeases(LeaseTable table) implements Lessor.Leases {
   @Override
   public CompletableFuture<?> revoke(RaftMember leader, long id) {
     return leader.executeForCluster(new LeaseCommand.Revoke(id, true).encode());
+  }
+
+  @Override
+  public LeaseSilence silence() {
+    return table.silence();
+  }
+
+  @Override
+  public CompletableFuture<Boolean> record(RaftMember leader, LeaseSilenceRequest news) {
+    return leader
+        .executeForCluster(new SilenceCommand(news).encode())
+        .thenApply(CommandResult.Executed.class::isInstance);
   }
 }

@@ -63,6 +63,7 @@ public final class RegisterMachine implements StateMachine {
               switch (Command.decode(entry.payload())) {
                 case Write write -> execute(write, entry.logTimeMillis());
                 case LeaseCommand command -> leases.execute(command);
+                case SilenceCommand command -> leases.execute(command);
               };
           case BLANK, CONFIGURATION, FEATURE_LEVEL -> new byte[0];
         };

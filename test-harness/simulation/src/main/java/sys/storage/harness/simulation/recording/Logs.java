@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import sys.storage.harness.simulation.node.Command;
 import sys.storage.harness.simulation.node.LeaseCommand;
 import sys.storage.harness.simulation.node.Probe;
+import sys.storage.harness.simulation.node.SilenceCommand;
 import sys.storage.harness.simulation.node.Write;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Effects;
@@ -112,7 +113,7 @@ final class Logs implements Probe {
       case COMMAND ->
           switch (Command.decode(entry.payload())) {
             case Write write -> new Content.Value(write.value());
-            case LeaseCommand _ -> new Content.Blank();
+            case LeaseCommand _, SilenceCommand _ -> new Content.Blank();
           };
       case CONFIGURATION -> voters(ConfigurationEntry.decode(entry.payload()).configuration());
     };

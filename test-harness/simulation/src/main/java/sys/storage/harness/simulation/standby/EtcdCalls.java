@@ -98,7 +98,7 @@ class EtcdCalls implements EtcdClient {
   public MemberStatus status() throws IOException {
     return ask(() ->
         new MemberStatus(
-            1, etcd.release, EtcdRelease.UNKNOWN, OptionalLong.of(etcd.roomBytes), false));
+            1, etcd.release, EtcdRelease.UNKNOWN, OptionalLong.of(etcd.roomBytes), false, false));
   }
 
   @Override

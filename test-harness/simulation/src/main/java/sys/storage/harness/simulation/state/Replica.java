@@ -46,7 +46,7 @@ public final class Replica implements AutoCloseable {
     this(settings, StandbyStorage.inMemory(_ -> {}), HistoryPins.Limits.DEFAULTS, retention);
   }
 
-  private Replica(
+  Replica(
       HistoryLimits settings,
       StandbyStorage storage,
       HistoryPins.Limits pinned,

@@ -31,7 +31,7 @@ import sys.storage.raft.node.state.settings.ReplicatedSettings;
  *       refused at their feature levels.
  * </ul>
  *
- * <p>Each run ends with a {@link QuotaRun} and a {@link HolderRun}.
+ * <p>Each run ends with a {@link QuotaRun}, a {@link HolderRun} and a {@link DeletionRun}.
  */
 public final class StateRun {
 
@@ -89,6 +89,7 @@ public final class StateRun {
     }
     new QuotaRun(seed).run();
     new HolderRun(seed).run();
+    new DeletionRun(seed).run();
   }
 
   /**

@@ -2,7 +2,6 @@ package sys.storage.raft.node.backup.encryption;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raft.client.settings.UserText;
 import sys.storage.raft.node.disk.DiskTrouble;
 
 /**
@@ -74,7 +74,7 @@ public final class KeyFile {
   private List<BackupKeys.Identity> identities(byte[] content) throws IOException {
     var identities = new ArrayList<BackupKeys.Identity>();
     var problems = new ArrayList<String>();
-    List<String> lines = text(content).lines().map(String::strip).toList();
+    List<String> lines = UserText.decode(content).lines().map(String::strip).toList();
     for (int i = 0; i < lines.size(); i++) {
       if (lines.get(i).isEmpty() || lines.get(i).startsWith("#")) {
         continue;
@@ -89,7 +89,7 @@ public final class KeyFile {
                     path,
                     lines.get(i).startsWith(KEY_PREFIX + "PQ-")
                         ? "is a post-quantum key, which cannot be read yet"
-                        : "is not a key that begins with " + KEY_PREFIX + "1"));
+                        : "is not a key in UTF-8 that begins with " + KEY_PREFIX + "1"));
       }
     }
     if (identities.isEmpty()) {
@@ -100,12 +100,5 @@ public final class KeyFile {
     problems.forEach(
         it -> log.warn("{}, so it is skipped: create a key with age-keygen -pq=false", it));
     return identities;
-  }
-
-  /** PowerShell redirects the output of a command as UTF-16, and Notepad may add a BOM. */
-  private static String text(byte[] content) {
-    boolean wide = content.length > 0 && Byte.toUnsignedInt(content[0]) >= 0xFE;
-    return new String(content, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
-        .replace("\uFEFF", "");
   }
 }

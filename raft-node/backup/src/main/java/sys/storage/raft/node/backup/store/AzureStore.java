@@ -106,8 +106,8 @@ public final class AzureStore implements BackupStore {
   private static void logIn(
       BlobContainerClientBuilder builder, String account, Map<String, String> environment)
       throws StoreException {
-    String key = environment.getOrDefault(KEY, "").strip();
-    String token = environment.getOrDefault(TOKEN, "").strip();
+    String key = Credentials.secret(environment, KEY);
+    String token = Credentials.secret(environment, TOKEN);
     if (key.isEmpty() == token.isEmpty()) {
       throw new StoreException(
           "Azure needs exactly one of %s and %s, for example from a Secret".formatted(KEY, TOKEN),

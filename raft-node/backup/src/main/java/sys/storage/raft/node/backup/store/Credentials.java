@@ -1,8 +1,10 @@
 package sys.storage.raft.node.backup.store;
 
+import com.google.common.base.CharMatcher;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -14,6 +16,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentialsProvider;
+import sys.storage.raft.client.settings.UserText;
 
 /**
  * Finds the credentials for the store: the keys from a Secret, or the pod's workload identity. The
@@ -30,6 +33,9 @@ final class Credentials {
   static AwsCredentialsProvider find(
       String region, Duration silence, Map<String, String> environment) throws StoreException {
     if (isSet(environment, KEY)) {
+      for (String variable : List.of(KEY, "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN")) {
+        var _ = secret(environment, variable);
+      }
       return EnvironmentVariableCredentialsProvider.create();
     }
     if (isSet(environment, TOKEN_FILE)) {
@@ -44,6 +50,25 @@ final class Credentials {
         "there are no credentials for the store: set %s and AWS_SECRET_ACCESS_KEY, for example from a Secret, or give the pod's service account a workload identity"
             .formatted(KEY),
         new NoSuchElementException(KEY));
+  }
+
+  /**
+   * Returns a variable without the space around it, or the empty string.
+   *
+   * @throws StoreException for a mistake in saving it, which the store would report as a wrong key
+   */
+  static String secret(Map<String, String> environment, String variable) throws StoreException {
+    String value = environment.getOrDefault(variable, "").strip();
+    try {
+      if (!CharMatcher.ascii().matchesAllOf(value)) {
+        throw new IllegalArgumentException(
+            variable
+                + " has a byte-order mark, or another character that no key has: save it as UTF-8 without a mark");
+      }
+      return UserText.unquoted(variable, value);
+    } catch (IllegalArgumentException e) {
+      throw new StoreException(String.valueOf(e.getMessage()), e);
+    }
   }
 
   /** The SDK's default provider would build a client that ignores {@code HTTPS_PROXY}. */

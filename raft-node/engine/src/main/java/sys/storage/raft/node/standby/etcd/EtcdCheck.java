@@ -74,6 +74,7 @@ public final class EtcdCheck {
     check.judgeAccounts(auth);
     check.judgeAccess(auth);
     check.judgeMembers();
+    check.judgeV2Keys();
     check.judgeAddresses();
     check.judgeWatches(etcd, head);
     return check;
@@ -214,6 +215,23 @@ public final class EtcdCheck {
       } else {
         add(Finding.WARNING, silent);
       }
+    }
+  }
+
+  private void judgeV2Keys() throws InterruptedException {
+    if (survey.answers().values().stream().noneMatch(EtcdClient.MemberStatus::hasV2Keys)) {
+      return;
+    }
+    String text =
+        "etcd has keys in its v2 API, which this cluster neither copies nor serves: move their clients to the v3 API, and delete those keys or remove --enable-v2";
+    if (known.acceptedRisks().contains(Risk.V2_KEYS)
+        || cluster.supports(FeatureLevel.V2_KEYS_ACCEPTED.number())) {
+      risk(Risk.V2_KEYS, text);
+    } else {
+      add(
+          Finding.BLOCKER,
+          text
+              + ". To accept their loss, all members of this cluster must be running and upgraded");
     }
   }
 

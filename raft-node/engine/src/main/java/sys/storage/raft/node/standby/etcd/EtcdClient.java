@@ -130,9 +130,15 @@ public interface EtcdClient {
    * @param storage the release that all members have reached; unknown before 3.6
    * @param roomBytes the room below its quota; absent if it does not show the quota
    * @param proxied whether the answer came through etcd's gRPC proxy
+   * @param hasV2Keys whether its v2 API lists keys, or refuses to list them
    */
   record MemberStatus(
-      long id, EtcdRelease release, EtcdRelease storage, OptionalLong roomBytes, boolean proxied) {}
+      long id,
+      EtcdRelease release,
+      EtcdRelease storage,
+      OptionalLong roomBytes,
+      boolean proxied,
+      boolean hasV2Keys) {}
 
   /** A member's term, and the last entries that it has applied and knows to be committed. */
   record LogPosition(long term, long appliedIndex, long commitIndex) {}

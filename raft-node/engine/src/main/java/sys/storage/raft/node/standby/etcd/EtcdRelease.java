@@ -13,6 +13,7 @@ public record EtcdRelease(int major, int minor, int patch) {
   static final EtcdRelease KEEPS_PERMISSIONS = new EtcdRelease(3, 5, 36);
 
   private static final EtcdRelease COMBINES_ALARMS = new EtcdRelease(3, 6, 0);
+  private static final EtcdRelease WITHOUT_V2 = new EtcdRelease(3, 6, 0);
   private static final Pattern NUMBERS = Pattern.compile("(\\d{1,6})\\.(\\d{1,6})\\.(\\d{1,6})");
   private static final Comparator<EtcdRelease> ORDER =
       Comparator.comparingInt(EtcdRelease::major)
@@ -38,6 +39,11 @@ public record EtcdRelease(int major, int minor, int patch) {
   /** Whether only the latest change of an alarm is in force, although etcd lists all alarms. */
   public boolean obeysOnlyLatestAlarm() {
     return ORDER.compare(this, COMBINES_ALARMS) < 0;
+  }
+
+  /** Whether the release can still serve the v2 API, whose keys are separate from those of v3. */
+  public boolean mayServeV2() {
+    return ORDER.compare(this, WITHOUT_V2) < 0;
   }
 
   /**

@@ -5,6 +5,7 @@ import com.google.protobuf.MessageLite;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.AuthRoleGrantPermissionRequest;
@@ -29,7 +30,11 @@ public final class EtcdChecks {
   private EtcdChecks() {}
 
   public static void check(RangeRequest range) throws EtcdFailure {
-    checkKey(range.getKey());
+    check(range, FeatureLevel.HIGHEST);
+  }
+
+  private static void check(RangeRequest range, int featureLevel) throws EtcdFailure {
+    checkStart(range.getKey(), range.getRangeEnd(), featureLevel);
     if (range.getSortOrder() == RangeRequest.SortOrder.UNRECOGNIZED
         || range.getSortTarget() == RangeRequest.SortTarget.UNRECOGNIZED) {
       throw new EtcdFailure(Reason.INVALID_SORT);
@@ -37,7 +42,7 @@ public final class EtcdChecks {
   }
 
   public static void check(PutRequest put) throws EtcdFailure {
-    checkKey(put.getKey());
+    checkKey(put.getKey(), Key.MAX_BYTES);
     if (put.getIgnoreValue() && !put.getValue().isEmpty()) {
       throw new EtcdFailure(Reason.VALUE_PROVIDED);
     }
@@ -63,7 +68,7 @@ public final class EtcdChecks {
   }
 
   public static void check(DeleteRangeRequest deletion) throws EtcdFailure {
-    checkKey(deletion.getKey());
+    checkRange(deletion.getKey(), deletion.getRangeEnd(), FeatureLevel.HIGHEST);
   }
 
   /**
@@ -83,11 +88,31 @@ public final class EtcdChecks {
     }
   }
 
-  private static void checkKey(ByteString key) throws EtcdFailure {
+  /** Checks a key, or the two bounds of a range. */
+  public static void checkRange(ByteString key, ByteString end, int featureLevel)
+      throws EtcdFailure {
+    checkStart(key, end, featureLevel);
+    if (!end.isEmpty()) {
+      checkKey(end, boundBytes(featureLevel));
+    }
+  }
+
+  /** Leaves out the end, which in the log has always been checked only if the range is used. */
+  private static void checkStart(ByteString key, ByteString end, int featureLevel)
+      throws EtcdFailure {
+    checkKey(key, end.isEmpty() ? Key.MAX_BYTES : boundBytes(featureLevel));
+  }
+
+  /** A page begins at the last key of the previous one, followed by a zero byte. */
+  private static int boundBytes(int featureLevel) {
+    return Key.MAX_BYTES + (FeatureLevel.WHOLE_DELETIONS.isActiveAt(featureLevel) ? 1 : 0);
+  }
+
+  private static void checkKey(ByteString key, int maxBytes) throws EtcdFailure {
     if (key.isEmpty()) {
       throw new EtcdFailure(Reason.EMPTY_KEY);
     }
-    if (key.size() > Key.MAX_BYTES) {
+    if (key.size() > maxBytes) {
       throw new EtcdFailure(Reason.KEY_TOO_LONG);
     }
   }
@@ -95,38 +120,65 @@ public final class EtcdChecks {
   /** Checks a transaction from the log. No member's own limit applies, so all members agree. */
   public static void checkCommitted(TxnRequest txn, int featureLevel) throws EtcdFailure {
     boolean unlimited = FeatureLevel.LARGE_TRANSACTIONS.isActiveAt(featureLevel);
-    check(txn, unlimited ? Integer.MAX_VALUE : FORMER_MAX_OPERATIONS);
+    checkParts(txn, unlimited ? Integer.MAX_VALUE : FORMER_MAX_OPERATIONS, false, featureLevel);
+    checkWrites(txn, UnaryOperator.identity());
   }
 
   /**
-   * @param maxOperations the most comparisons in a transaction, and operations in each branch
+   * Checks a transaction from a client.
+   *
+   * @param maxOperations the most comparisons in a transaction, and operations in each branch. As
+   *     in etcd, a nested transaction gets what the longest of those lists leaves
    */
   public static void check(TxnRequest txn, int maxOperations) throws EtcdFailure {
-    checkParts(txn, maxOperations);
-    var _ = written(txn.getSuccessList());
-    var _ = written(txn.getFailureList());
+    checkParts(txn, maxOperations, true, FeatureLevel.HIGHEST);
+    checkWrites(txn, UnaryOperator.identity());
+    if (Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+        .anyMatch(RequestOp::hasRequestTxn)) {
+      // One pass finds only the puts that follow a nested deletion.
+      checkWrites(txn, List::reversed);
+    }
   }
 
-  private static void checkParts(TxnRequest txn, int maxOperations) throws EtcdFailure {
-    if (txn.getCompareCount() > maxOperations
-        || txn.getSuccessCount() > maxOperations
-        || txn.getFailureCount() > maxOperations) {
+  /**
+   * @param shared whether a nested transaction shares the limit with those around it
+   */
+  private static void checkParts(
+      TxnRequest txn, int maxOperations, boolean shared, int featureLevel) throws EtcdFailure {
+    int longest =
+        Math.max(txn.getCompareCount(), Math.max(txn.getSuccessCount(), txn.getFailureCount()));
+    if (longest > maxOperations) {
       throw new EtcdFailure(Reason.TOO_MANY_OPERATIONS);
     }
     for (Compare compare : txn.getCompareList()) {
-      checkKey(compare.getKey());
+      checkStart(compare.getKey(), compare.getRangeEnd(), featureLevel);
     }
     for (List<RequestOp> branch : List.of(txn.getSuccessList(), txn.getFailureList())) {
       for (RequestOp operation : branch) {
         switch (operation.getRequestCase()) {
-          case REQUEST_RANGE -> check(operation.getRequestRange());
+          case REQUEST_RANGE -> check(operation.getRequestRange(), featureLevel);
           case REQUEST_PUT -> check(operation.getRequestPut());
-          case REQUEST_DELETE_RANGE -> check(operation.getRequestDeleteRange());
-          case REQUEST_TXN -> checkParts(operation.getRequestTxn(), maxOperations);
+          case REQUEST_DELETE_RANGE ->
+              checkStart(
+                  operation.getRequestDeleteRange().getKey(),
+                  operation.getRequestDeleteRange().getRangeEnd(),
+                  featureLevel);
+          case REQUEST_TXN ->
+              checkParts(
+                  operation.getRequestTxn(),
+                  maxOperations - (shared ? longest : 0),
+                  shared,
+                  featureLevel);
           case REQUEST_NOT_SET -> throw new EtcdFailure(Reason.KEY_NOT_FOUND);
         }
       }
     }
+  }
+
+  private static void checkWrites(TxnRequest txn, UnaryOperator<List<RequestOp>> order)
+      throws EtcdFailure {
+    var _ = written(txn.getSuccessList(), order);
+    var _ = written(txn.getFailureList(), order);
   }
 
   /** What the operations of one branch write. */
@@ -141,18 +193,19 @@ public final class EtcdChecks {
    * be ambiguous. The two branches of a nested transaction are mutually exclusive, so both may
    * write the same key.
    */
-  private static Written written(List<RequestOp> branch) throws EtcdFailure {
+  private static Written written(List<RequestOp> branch, UnaryOperator<List<RequestOp>> order)
+      throws EtcdFailure {
     var all = new Written(new HashSet<>(), new DeletedRanges());
     for (RequestOp operation : branch) {
       if (operation.hasRequestDeleteRange()) {
         all.deletions().add(operation.getRequestDeleteRange());
       }
     }
-    for (RequestOp operation : branch) {
+    for (RequestOp operation : order.apply(branch)) {
       if (operation.hasRequestTxn()) {
         TxnRequest inner = operation.getRequestTxn();
-        Written success = written(inner.getSuccessList());
-        Written failure = written(inner.getFailureList());
+        Written success = written(inner.getSuccessList(), order);
+        Written failure = written(inner.getFailureList(), order);
         for (ByteString put : success.puts()) {
           require(!all.deletes(put) && all.puts().add(put));
         }

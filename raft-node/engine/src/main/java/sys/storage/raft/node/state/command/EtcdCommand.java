@@ -29,6 +29,7 @@ import sys.storage.raft.etcd.api.DeclareUserRequest;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.LeaseGrantRequest;
 import sys.storage.raft.etcd.api.LeaseRevokeRequest;
+import sys.storage.raft.etcd.api.LeaseSilenceRequest;
 import sys.storage.raft.etcd.api.LimitedGrantRequest;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.PutResponse;
@@ -74,7 +75,8 @@ public final class EtcdCommand {
     SET_QUOTA(18, SetQuotaRequest.parser()),
     DECLARE_USER(19, DeclareUserRequest.parser()),
     REMOVE_USER(20, RemoveUserRequest.parser()),
-    LIMITED_GRANT(21, LimitedGrantRequest.parser());
+    LIMITED_GRANT(21, LimitedGrantRequest.parser()),
+    LEASE_SILENCE(22, LeaseSilenceRequest.parser());
 
     private final int number;
     private final Parser<? extends MessageLite> parser;

@@ -28,10 +28,6 @@ public record EtcdErrorText(String message, Optional<String> explanation) {
             message, Optional.of(text.substring(message.length() + SEPARATOR.length())));
       }
     }
-    return whole(text);
-  }
-
-  public static EtcdErrorText whole(String text) {
     return new EtcdErrorText(text, Optional.empty());
   }
 }

@@ -33,6 +33,11 @@ public final class Key implements Comparable<Key> {
     return new Key(bytes);
   }
 
+  /** Wraps the bound of a range, which may be one byte longer than a key. */
+  public static Key bound(byte[] bytes) {
+    return bytes.length == MAX_BYTES + 1 ? new Key(bytes) : of(bytes);
+  }
+
   /** The key with these characters in UTF-8. */
   public static Key of(String text) {
     return of(text.getBytes(StandardCharsets.UTF_8));

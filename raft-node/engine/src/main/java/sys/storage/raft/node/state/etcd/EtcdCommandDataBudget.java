@@ -18,11 +18,10 @@ import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.keyspace.Keyspace;
 import sys.storage.raft.node.state.quota.Amount;
-import sys.storage.raft.node.state.settings.MemoryLimit;
 
 /**
- * Adds up the bytes that the operations of one etcd command will read or delete, before any of them
- * runs, and refuses the command if the total exceeds {@link #MAX_BYTES}.
+ * Adds up the bytes that the operations of one etcd command will return, before any of them runs,
+ * and refuses the command if the total exceeds {@link #MAX_BYTES}.
  *
  * <p>The limit is needed because every member builds the command's response on its heap. A response
  * that does not fit would crash all members, and crash them again when they replay the log.
@@ -30,9 +29,8 @@ import sys.storage.raft.node.state.settings.MemoryLimit;
 final class EtcdCommandDataBudget {
 
   /**
-   * The most bytes that one command may read or delete. Besides protecting the heap, this limits
-   * how long the command blocks all other commands, and how much deleted data it adds to the
-   * history.
+   * The most bytes that one command may return. Below {@link FeatureLevel#WHOLE_DELETIONS}, deleted
+   * data counts too.
    */
   static final int MAX_BYTES = 16 << 20;
 
@@ -42,15 +40,13 @@ final class EtcdCommandDataBudget {
    */
   static final int MIN_RETURNED_BYTES = 64;
 
-  /**
-   * Limits the number of keys that one command deletes. The history of a tiny key's deletion takes
-   * more memory than the key did, and must fit in the reserve of {@link MemoryLimit}.
-   */
+  /** The least that a deleted key counts at the feature levels that count deletions. */
   static final int MIN_DELETED_BYTES = 32;
 
   private static final long ALL = Long.MAX_VALUE;
 
   private final Keyspace keyspace;
+  private final int featureLevel;
   private final boolean countsAllReads;
   private final boolean countsResults;
   private final boolean estimates;
@@ -86,6 +82,7 @@ final class EtcdCommandDataBudget {
   private EtcdCommandDataBudget(Keyspace keyspace, int featureLevel, boolean estimates) {
     this.estimates = estimates;
     this.keyspace = keyspace;
+    this.featureLevel = featureLevel;
     this.countsAllReads = FeatureLevel.ALL_READS_COUNTED.isActiveAt(featureLevel);
     this.countsResults = FeatureLevel.RESULTS_COUNTED.isActiveAt(featureLevel);
   }
@@ -107,7 +104,7 @@ final class EtcdCommandDataBudget {
    * @param revision the revision that the request reads
    */
   void add(RangeRequest request, long revision) throws EtcdFailure {
-    KeyRange range = EtcdRangeReader.range(request.getKey(), request.getRangeEnd());
+    KeyRange range = EtcdRangeReader.range(request.getKey(), request.getRangeEnd(), featureLevel);
     if (request.getCountOnly()) {
       return;
     }
@@ -137,18 +134,20 @@ final class EtcdCommandDataBudget {
   }
 
   void add(DeleteRangeRequest request) throws EtcdFailure {
-    KeyRange range = EtcdRangeReader.range(request.getKey(), request.getRangeEnd());
+    KeyRange range = EtcdRangeReader.range(request.getKey(), request.getRangeEnd(), featureLevel);
     if (!countsAllReads) {
       addSlices(range, keyspace.revision(), ALL);
     } else if (!range.isEmpty()) {
-      int unreturned = countsResults ? MIN_DELETED_BYTES : 0;
-      addStored(
-          range,
-          keyspace.revision(),
-          ALL,
-          true,
-          request.getPrevKv() ? MIN_RETURNED_BYTES : unreturned);
-      addWritten(range, ALL);
+      if (request.getPrevKv() || !FeatureLevel.WHOLE_DELETIONS.isActiveAt(featureLevel)) {
+        int unreturned = countsResults ? MIN_DELETED_BYTES : 0;
+        addStored(
+            range,
+            keyspace.revision(),
+            ALL,
+            true,
+            request.getPrevKv() ? MIN_RETURNED_BYTES : unreturned);
+        addWritten(range, ALL);
+      }
       writtenIn(range).clear();
       Key from = range.from().orElseThrow();
       deleted.add(range.to().map(to -> Range.closedOpen(from, to)).orElse(Range.atLeast(from)));

@@ -16,17 +16,20 @@ final class EtcdComparisons {
 
   private EtcdComparisons() {}
 
-  static boolean allHold(TxnRequest txn, RangeSource source) throws EtcdFailure {
+  static boolean allHold(TxnRequest txn, RangeSource source, int featureLevel) throws EtcdFailure {
     for (Compare compare : txn.getCompareList()) {
-      if (!holds(compare, source)) {
+      if (!holds(
+          compare,
+          EtcdRangeReader.range(compare.getKey(), compare.getRangeEnd(), featureLevel),
+          source)) {
         return false;
       }
     }
     return true;
   }
 
-  private static boolean holds(Compare compare, RangeSource source) throws EtcdFailure {
-    KeyRange range = EtcdRangeReader.range(compare.getKey(), compare.getRangeEnd());
+  private static boolean holds(Compare compare, KeyRange range, RangeSource source)
+      throws EtcdFailure {
     boolean any = false;
     Optional<Key> after = Optional.empty();
     do {

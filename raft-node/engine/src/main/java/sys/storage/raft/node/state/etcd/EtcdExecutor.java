@@ -4,13 +4,18 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnknownFieldSet;
+import com.google.protobuf.UnsafeByteOperations;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Queue;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.AuthEnableResponse;
 import sys.storage.raft.etcd.api.CompactionRequest;
@@ -22,6 +27,7 @@ import sys.storage.raft.etcd.api.LeaseGrantRequest;
 import sys.storage.raft.etcd.api.LeaseGrantResponse;
 import sys.storage.raft.etcd.api.LeaseRevokeRequest;
 import sys.storage.raft.etcd.api.LeaseRevokeResponse;
+import sys.storage.raft.etcd.api.LeaseSilenceRequest;
 import sys.storage.raft.etcd.api.LimitedGrantRequest;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.PutResponse;
@@ -73,6 +79,9 @@ public final class EtcdExecutor {
   private final int featureLevel;
   private boolean changed;
 
+  /** The results of the ranges that name a revision, in the order of their operations. */
+  private final Queue<ByteString> past = new ArrayDeque<>(0);
+
   /** The puts of a transaction have one revision, so they share this response. */
   private PutResponse plainPut = PutResponse.getDefaultInstance();
 
@@ -108,7 +117,6 @@ public final class EtcdExecutor {
         yield EtcdCommand.reply(put(put));
       }
       case DeleteRangeRequest deletion -> {
-        EtcdChecks.check(deletion);
         EtcdCommandDataBudget.check(keyspace, featureLevel, size -> size.add(deletion));
         yield EtcdCommand.reply(delete(deletion));
       }
@@ -119,6 +127,7 @@ public final class EtcdExecutor {
         EtcdCommandDataBudget.check(
             keyspace, featureLevel, size -> checkPath(txn, path.iterator(), size));
         EtcdQuotaCheck.check(txn, path.iterator(), keyspace);
+        readPast(txn, path.iterator());
         yield EtcdCommand.reply(txn(txn, path.iterator()).toBuilder().setHeader(header()).build());
       }
       case CompactionRequest compaction -> EtcdCommand.reply(compact(compaction));
@@ -126,6 +135,7 @@ public final class EtcdExecutor {
       case LimitedGrantRequest lease ->
           EtcdCommand.reply(grant(lease.getGrant(), admittedHolder(lease, caller)));
       case LeaseRevokeRequest lease -> EtcdCommand.reply(revoke(lease));
+      case LeaseSilenceRequest news -> EtcdCommand.reply(record(news));
       case SetQuotaRequest quota -> change(tenants().after(quota));
       case DeclareUserRequest user -> change(tenants().after(user));
       case RemoveUserRequest user -> remove(user);
@@ -174,7 +184,8 @@ public final class EtcdExecutor {
 
   /** Appends to {@code path} the branch that this transaction and each nested one takes. */
   private void choose(TxnRequest txn, List<Boolean> path) throws EtcdFailure {
-    boolean succeeds = EtcdComparisons.allHold(txn, RangeSource.of(keyspace, keyspace.revision()));
+    boolean succeeds =
+        EtcdComparisons.allHold(txn, RangeSource.of(keyspace, keyspace.revision()), featureLevel);
     path.add(succeeds);
     for (RequestOp operation : branch(txn, succeeds)) {
       if (operation.hasRequestTxn()) {
@@ -230,6 +241,18 @@ public final class EtcdExecutor {
 
   // Execution. Nothing is refused from here on.
 
+  /** Reads past revisions before any write, because a large deletion may end their history. */
+  private void readPast(TxnRequest txn, Iterator<Boolean> path) throws EtcdFailure {
+    for (RequestOp operation : branch(txn, path.next())) {
+      OptionalLong revision = EtcdRangeReader.revision(operation.getRequestRange());
+      if (revision.isPresent()) {
+        past.add(read(operation.getRequestRange(), revision.getAsLong()));
+      } else if (operation.hasRequestTxn()) {
+        readPast(operation.getRequestTxn(), path);
+      }
+    }
+  }
+
   private TxnResponse txn(TxnRequest txn, Iterator<Boolean> path) throws EtcdFailure {
     boolean succeeded = path.next();
     var response =
@@ -267,12 +290,21 @@ public final class EtcdExecutor {
   }
 
   private ByteString range(RangeRequest request) throws EtcdFailure {
-    var source = RangeSource.of(keyspace, EtcdRangeReader.revision(request).orElse(revision()));
+    return RangeResponse.newBuilder()
+        .setHeader(header())
+        .build()
+        .toByteString()
+        .concat(request.getRevision() > 0 ? past.remove() : read(request, revision()));
+  }
+
+  private ByteString read(RangeRequest request, long revision) throws EtcdFailure {
     ByteString.Output bytes = ByteString.newOutput();
-    var out = CodedOutputStream.newInstance(bytes, BUFFER_BYTES);
     try {
-      out.writeMessage(RangeResponse.HEADER_FIELD_NUMBER, header());
-      EtcdRangeEncoder.encode(request, source, RANGE_LIMITS, out);
+      EtcdRangeEncoder.encode(
+          request,
+          RangeSource.of(keyspace, revision),
+          RANGE_LIMITS,
+          CodedOutputStream.newInstance(bytes, BUFFER_BYTES));
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
@@ -308,29 +340,23 @@ public final class EtcdExecutor {
 
   private ByteString delete(DeleteRangeRequest request) throws EtcdFailure {
     KeyRange range = EtcdRangeReader.range(request.getKey(), request.getRangeEnd());
-    ByteString.Output previous = ByteString.newOutput();
-    var out = CodedOutputStream.newInstance(previous, BUFFER_BYTES);
-    long deleted = 0;
-    Optional<Key> after = Optional.empty();
-    try {
-      do {
-        Keyspace.Slice slice = keyspace.deleteSlice(range, after);
-        for (KeyValue item : slice.items()) {
-          if (request.getPrevKv()) {
-            out.writeMessage(
-                DeleteRangeResponse.PREV_KVS_FIELD_NUMBER, EtcdRangeReader.message(item));
-          }
-        }
-        changed |= !slice.items().isEmpty();
-        deleted += slice.items().size();
-        after = slice.resumeAfter();
-      } while (after.isPresent());
-      out.flush();
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
+    var previous = new ByteArrayOutputStream();
+    long deleted =
+        keyspace.deleteRange(
+            range,
+            item -> {
+              if (request.getPrevKv()) {
+                // Messages that follow each other are merged, so this adds one item to the list.
+                previous.writeBytes(
+                    DeleteRangeResponse.newBuilder()
+                        .addPrevKvs(EtcdRangeReader.message(item))
+                        .build()
+                        .toByteArray());
+              }
+            });
+    changed |= deleted > 0;
     var counted = DeleteRangeResponse.newBuilder().setDeleted(deleted).setHeader(header()).build();
-    return counted.toByteString().concat(previous.toByteString());
+    return counted.toByteString().concat(UnsafeByteOperations.unsafeWrap(previous.toByteArray()));
   }
 
   private CompactionResponse compact(CompactionRequest request) throws EtcdFailure {
@@ -373,20 +399,32 @@ public final class EtcdExecutor {
         .build();
   }
 
+  private LeaseRevokeResponse record(LeaseSilenceRequest news) throws EtcdFailure {
+    if (!FeatureLevel.SILENT_LEASES.isActiveAt(featureLevel)) {
+      throw new EtcdFailure(Reason.MALFORMED); // Members of earlier releases answer the same.
+    }
+    keyspace.leases().silence().record(news, keyspace.leases().ids());
+    return LeaseRevokeResponse.getDefaultInstance();
+  }
+
   private LeaseRevokeResponse revoke(LeaseRevokeRequest request) throws EtcdFailure {
     long id = request.getID();
     if (!keyspace.leases().has(id)) {
       throw new EtcdFailure(Reason.LEASE_NOT_FOUND);
     }
-    deleteKeysOf(id);
+    if (FeatureLevel.WHOLE_DELETIONS.isActiveAt(featureLevel)) {
+      changed = keyspace.deleteKeysOf(id) > 0;
+    } else {
+      deleteFirstKeysOf(id);
+    }
     if (keyspace.leases().keysOf(id, 1).isEmpty()) {
       keyspace.leases().revoke(id);
     }
     return LeaseRevokeResponse.newBuilder().setHeader(header()).build();
   }
 
-  /** Deletes the keys of a lease, as far as one command may. The rest need further revocations. */
-  private void deleteKeysOf(long lease) {
+  /** Deletes as many keys of a lease as one revocation does at the lower feature levels. */
+  private void deleteFirstKeysOf(long lease) {
     boolean whole = FeatureLevel.WHOLE_REVOCATIONS.isActiveAt(featureLevel);
     int leastBytes = whole ? EtcdCommandDataBudget.MIN_DELETED_BYTES : 0;
     int bytes = 0;

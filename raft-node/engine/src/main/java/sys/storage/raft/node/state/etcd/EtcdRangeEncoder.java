@@ -96,7 +96,7 @@ final class EtcdRangeEncoder {
 
   /** The most keys that a scan has yet to read. One key beyond the limit shows that more follow. */
   private int keysNeeded() {
-    return EtcdRangeOrder.needsWholeRange(request)
+    return EtcdRangeOrder.needsWholeRange(request) || EtcdRangeOrder.needsSorting(request)
         ? Integer.MAX_VALUE
         : Math.clamp(limit - count, 0, Integer.MAX_VALUE - 1) + 1;
   }
@@ -146,7 +146,6 @@ final class EtcdRangeEncoder {
     private final Optional<KeyValue> lastWritten;
     private Optional<KeyValue> firstLeftOut = Optional.empty();
     private long bytes;
-    private long visited;
 
     private Pass(Optional<KeyValue> lastWritten) {
       this.lastWritten = lastWritten;
@@ -158,8 +157,7 @@ final class EtcdRangeEncoder {
           && firstLeftOut.filter(first -> order.compare(item, first) > 0).isEmpty()) {
         select(sortsByValue() ? item : item.withoutValue());
       }
-      // With a sort target but no sort order, etcd sorts only one key more than the limit.
-      return EtcdRangeOrder.needsWholeRange(request) || ++visited <= limit;
+      return true;
     }
 
     private void select(KeyValue item) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.OptionalLong;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.node.memory.MemoryAccount;
@@ -15,6 +16,7 @@ import sys.storage.raft.node.memory.MemoryExhaustedException;
 import sys.storage.raft.node.memory.MemoryPool;
 import sys.storage.raft.node.memory.Payload;
 import sys.storage.raft.node.memory.ResponseBuilder;
+import sys.storage.raft.node.state.command.EtcdChecks;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 import sys.storage.raft.node.state.command.Key;
@@ -30,7 +32,10 @@ import sys.storage.raft.node.state.read.StateReadResult;
 public final class EtcdRangeReader {
 
   /** A response may use half of the temporary files. {@link Reason#RESPONSE_TOO_LARGE} names it. */
-  static final EtcdRangeEncoder.Limits LIMITS = new EtcdRangeEncoder.Limits(500 << 20, 8 << 20);
+  public static final int MAX_RESPONSE_BYTES = 500 << 20;
+
+  static final EtcdRangeEncoder.Limits LIMITS =
+      new EtcdRangeEncoder.Limits(MAX_RESPONSE_BYTES, 8 << 20);
 
   /** The memory for one slice, whose last key may have the largest value. */
   static final int SLICE_BYTES = 2 << 20;
@@ -51,15 +56,18 @@ public final class EtcdRangeReader {
 
   /** Converts a request's key and range end to a range. An inverted range contains no keys. */
   public static KeyRange range(ByteString key, ByteString end) throws EtcdFailure {
-    if (end.isEmpty()) {
-      return KeyRange.of(Key.of(key.toByteArray()));
-    }
-    if (end.size() > Key.MAX_BYTES) {
-      throw new EtcdFailure(Reason.KEY_TOO_LONG);
-    }
-    return new KeyRange(
-        Optional.of(Key.of(key.toByteArray())),
-        end.equals(TO_THE_END) ? Optional.empty() : Optional.of(Key.of(end.toByteArray())));
+    return range(key, end, FeatureLevel.HIGHEST);
+  }
+
+  /** Converts the range of a command, with the limits of the feature level at which it runs. */
+  static KeyRange range(ByteString key, ByteString end, int featureLevel) throws EtcdFailure {
+    EtcdChecks.checkRange(key, end, featureLevel);
+    Key from = Key.bound(key.toByteArray());
+    return end.isEmpty()
+        ? KeyRange.of(from)
+        : new KeyRange(
+            Optional.of(from),
+            end.equals(TO_THE_END) ? Optional.empty() : Optional.of(Key.bound(end.toByteArray())));
   }
 
   /** Returns the internal revision that a request asks for, or empty for the newest. */
@@ -134,31 +142,6 @@ public final class EtcdRangeReader {
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
-  }
-
-  /**
-   * Finds the key at which to split a range so that deleting the first part counts as about {@code
-   * bytes} bytes.
-   *
-   * @return the first key after that part; empty if the whole range fits into the part
-   */
-  public static Optional<ByteString> keyBehind(
-      ReadableKeys state, ByteString key, ByteString end, int bytes) throws EtcdFailure {
-    KeyRange range = range(key, end);
-    long left = bytes;
-    Optional<Key> after = Optional.empty();
-    do {
-      Keyspace.Slice slice =
-          found(state.slice(range, after, OptionalLong.empty(), Integer.MAX_VALUE));
-      for (KeyValue item : slice.items()) {
-        if (left <= 0) {
-          return Optional.of(ByteString.copyFrom(item.key().bytes()));
-        }
-        left -= Math.max(item.bytes(), EtcdCommandDataBudget.MIN_DELETED_BYTES);
-      }
-      after = slice.resumeAfter();
-    } while (after.isPresent());
-    return Optional.empty();
   }
 
   public static <T> T found(StateReadResult<T> read) throws EtcdFailure {

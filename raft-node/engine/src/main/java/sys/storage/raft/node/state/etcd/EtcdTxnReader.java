@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.RequestOp;
@@ -112,7 +113,7 @@ public final class EtcdTxnReader implements AutoCloseable {
     CommandAuthorizer.checkReads(txn, caller, state.rights());
     return state.readAtOnce(() -> {
       try (var reader = new EtcdTxnReader(state)) {
-        boolean succeeded = EtcdComparisons.allHold(txn, reader.newest);
+        boolean succeeded = EtcdComparisons.allHold(txn, reader.newest, FeatureLevel.HIGHEST);
         return reader
             .readSmall(succeeded, reader.reads(txn, succeeded), account, MemoryPool.SMALL_BYTES)
             .map(body -> new Encoded(reader.header.getRevision(), body));
@@ -135,7 +136,7 @@ public final class EtcdTxnReader implements AutoCloseable {
   }
 
   private Payload read(TxnRequest txn, ResponseBuilder responses) throws EtcdFailure {
-    boolean succeeded = EtcdComparisons.allHold(txn, newest);
+    boolean succeeded = EtcdComparisons.allHold(txn, newest, FeatureLevel.HIGHEST);
     List<Read> reads = reads(txn, succeeded);
     Optional<Payload> small = readSmall(succeeded, reads, responses.account(), SMALL_BYTES);
     if (small.isPresent()) {

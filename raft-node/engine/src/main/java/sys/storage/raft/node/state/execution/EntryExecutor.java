@@ -82,7 +82,11 @@ public final class EntryExecutor implements AutoCloseable {
               ? data.execute(entry, clockAt(entry))
               : StandbyCodec.readOnlyReply();
         }
+        boolean acceptedWrites = lineage.standing().acceptsWrites();
         lineage = after(StandbyCodec.decode(entry), entry);
+        if (!acceptedWrites && lineage.standing().acceptsWrites()) {
+          data.keyspace().leases().silence().forget();
+        }
         etcdCopies.holdHistory(lineage);
         if (!lineage.role().copies()) {
           arriving.close();

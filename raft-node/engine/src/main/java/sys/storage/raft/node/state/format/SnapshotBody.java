@@ -27,6 +27,7 @@ import sys.storage.raft.node.state.keyspace.ContentHash;
 import sys.storage.raft.node.state.keyspace.HistoryCompactor;
 import sys.storage.raft.node.state.keyspace.KeyRecordStore;
 import sys.storage.raft.node.state.keyspace.Keyspace;
+import sys.storage.raft.node.state.keyspace.LeaseSilence;
 import sys.storage.raft.node.state.keyspace.Leases;
 import sys.storage.raft.node.state.lineage.EtcdFindings;
 import sys.storage.raft.node.state.lineage.EtcdSource;
@@ -54,7 +55,8 @@ import sys.storage.raft.node.state.standby.PartialPrimarySnapshot;
  * the {@link RetainedHistory.Saved}, and its changes may begin before the oldest revision. Version
  * 8 appends the lineage's {@link EtcdSource} to the head: 1 followed by its value, or 0. Version 9
  * appends the {@link EtcdFindings} to that value, and adds quotas and the owners of users. Version
- * 10 adds a part for a lease with a {@link Holder}, and the holders of sessions.
+ * 10 adds a part for a lease with a {@link Holder}, and the holders of sessions. Version 11 adds a
+ * part for the {@link LeaseSilence}, which follows the leases.
  */
 public final class SnapshotBody {
 
@@ -71,6 +73,7 @@ public final class SnapshotBody {
   static final int WITH_ETCD = 8;
   static final int WITH_ETCD_FINDINGS = 9;
   static final int WITH_HOLDERS = 10;
+  static final int WITH_SILENCE = 11;
 
   private static final int END = 0;
   private static final int CHANGE = 1;
@@ -79,6 +82,7 @@ public final class SnapshotBody {
   private static final int ACCOUNTS = 4;
   private static final int QUOTA = 5;
   private static final int HELD_LEASE = 6;
+  private static final int SILENCE = 7;
 
   /**
    * The size limit for the encoded session table. The table normally takes at most about 50 MB. The
@@ -91,6 +95,9 @@ public final class SnapshotBody {
 
   /** Returns the body version that all members can read at a feature level. */
   public static int version(int featureLevel) {
+    if (FeatureLevel.SILENT_LEASES.isActiveAt(featureLevel)) {
+      return WITH_SILENCE;
+    }
     if (FeatureLevel.HOLDERS.isActiveAt(featureLevel)) {
       return WITH_HOLDERS;
     }
@@ -129,9 +136,8 @@ public final class SnapshotBody {
       return compactor.oldest() + 1;
     }
     long historyBytes = roomBytes - keyspace.dataBytes();
-    return keyspace
-        .history()
-        .firstWithin(historyBytes, compactor.firstWatched(), compactor.firstRequired());
+    long complete = Math.max(compactor.firstWatched(), keyspace.history().lastOmission() + 1);
+    return keyspace.history().firstWithin(historyBytes, complete, compactor.firstRequired());
   }
 
   /** Writes a body, part by part. */
@@ -234,6 +240,12 @@ public final class SnapshotBody {
       }
     }
 
+    /** Writes the result of {@link LeaseSilence#encode}. */
+    public void silence(byte[] encoded) throws IOException {
+      out.writeByte(SILENCE);
+      out.write(encoded);
+    }
+
     /** Returns how many bytes {@link #key} writes in the newest version. */
     public static long keyBytes(int keyBytes, long valueBytes) {
       return 1L + Integer.BYTES + keyBytes + versionBytes(valueBytes);
@@ -317,10 +329,10 @@ public final class SnapshotBody {
   private static Head readHead(DataInputStream in, HistoryLimits options, boolean withSessions)
       throws IOException {
     int version = in.readInt();
-    if (version < WITHOUT_LEASES || version > WITH_HOLDERS) {
+    if (version < WITHOUT_LEASES || version > WITH_SILENCE) {
       throw new IOException(
           "the snapshot's body has version %d, but this program reads versions %d to %d"
-              .formatted(version, WITHOUT_LEASES, WITH_HOLDERS));
+              .formatted(version, WITHOUT_LEASES, WITH_SILENCE));
     }
     long revision = in.readLong();
     ClusterSecret secret = version >= WITH_SECRET ? ClusterSecret.readFrom(in) : ClusterSecret.NONE;
@@ -405,6 +417,7 @@ public final class SnapshotBody {
         case ACCOUNTS -> visitor.accounts(Accounts.decode(in));
         case QUOTA -> visitor.quota(Quota.readFrom(in));
         case LEASE, HELD_LEASE -> visitor.lease(in.readLong(), readLease(kind, in).seconds());
+        case SILENCE -> new LeaseSilence().readFrom(in);
         case CHANGE -> visitor.change(readChange(head.version, in));
         case KEY ->
             visitor.key(readVersion(head.version, Key.of(readBytes(in, Key.MAX_BYTES)), in));
@@ -481,6 +494,10 @@ public final class SnapshotBody {
       }
       for (; kind == LEASE || kind == HELD_LEASE; kind = in.readUnsignedByte()) {
         leases.grant(in.readLong(), readLease(kind, in));
+      }
+      if (kind == SILENCE) {
+        leases.silence().readFrom(in);
+        kind = in.readUnsignedByte();
       }
       if (kind != CHANGE && firstChanged <= revision) {
         history.pass(revision);

@@ -1,22 +1,27 @@
 package sys.storage.raft.node.state.history;
 
 import com.google.common.collect.Comparators;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
 import com.google.common.primitives.Longs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.offheap.ByteRing;
+import sys.storage.raft.node.state.quota.Amount;
 
 /**
  * The changes of the most recent revisions, in order. The changes of each key form a linked list.
- * Every revision has at least one change, except for the revision given to {@link #pass}. Not
- * thread-safe.
+ * Every revision has at least one change, except for the revision given to {@link #pass}, and for
+ * one with an {@linkplain #omit omitted} deletion. Not thread-safe.
  */
 public final class History implements AutoCloseable {
 
@@ -38,6 +43,11 @@ public final class History implements AutoCloseable {
 
   /** The span of each revision that has more changes than a slice. */
   private final Map<Long, Span> largeRevisions = new HashMap<>();
+
+  /** The keys of the held revisions' omitted deletions. */
+  private final NavigableMap<Long, RangeSet<Key>> omitted = new TreeMap<>();
+
+  private long lastOmission;
 
   /** The span of the newest revision so far. */
   private Optional<Span> newestSpan = Optional.empty();
@@ -76,15 +86,7 @@ public final class History implements AutoCloseable {
    */
   public long append(HistoryRecord change) {
     long position = ring.end();
-    if (change.revision() == newest + 1) {
-      newest++;
-      rememberPosition(position);
-      newestSpan = Optional.empty();
-    } else if (change.revision() != newest) {
-      throw new IllegalStateException(
-          "a change at revision %d is out of order after revision %d"
-              .formatted(change.revision(), newest));
-    }
+    enter(change.revision());
     rememberSpan(change.key());
     samples.offer(change.key(), position);
     byte[] encoded = change.encode();
@@ -93,6 +95,53 @@ public final class History implements AutoCloseable {
       setNext(change.previous(), position);
     }
     return position;
+  }
+
+  private void enter(long revision) {
+    if (revision == newest + 1) {
+      newest++;
+      rememberPosition(ring.end());
+      newestSpan = Optional.empty();
+    } else if (revision != newest) {
+      throw new IllegalStateException(
+          "a change at revision %d is out of order after revision %d".formatted(revision, newest));
+    }
+  }
+
+  /**
+   * Notes that the newest revision, or the one after it, has deleted keys without recording their
+   * changes. The earlier changes of those keys are no longer readable either, because their last
+   * values are gone.
+   */
+  public void omit(long revision, KeySpans keys) {
+    enter(revision);
+    omitted.computeIfAbsent(revision, _ -> TreeRangeSet.create()).addAll(keys.ranges());
+    lastOmission = revision;
+  }
+
+  /** Returns the last revision with an omitted deletion, or 0. No earlier state can be read. */
+  public long lastOmission() {
+    return lastOmission;
+  }
+
+  /**
+   * Returns the last revision, from the given one on, whose omitted deletion may concern a range.
+   */
+  public OptionalLong lastOmission(KeyRange range, long from) {
+    if (from > lastOmission) {
+      return OptionalLong.empty();
+    }
+    return omitted.tailMap(from, true).reversed().entrySet().stream()
+        .filter(it ->
+            it.getValue().asRanges().stream()
+                .anyMatch(span -> range.overlaps(span.lowerEndpoint(), span.upperEndpoint())))
+        .mapToLong(Map.Entry::getKey)
+        .findFirst();
+  }
+
+  /** Returns the size of the changes that delete these keys and values. */
+  public static long bytesOfDeleting(Amount keys) {
+    return keys.bytes() + keys.keys() * (HistoryRecord.FIXED_BYTES + HistoryRecord.VERSION_BYTES);
   }
 
   private void rememberSpan(Key key) {
@@ -117,6 +166,12 @@ public final class History implements AutoCloseable {
    * revision is reported as one span.
    */
   public void forEachSpan(long revision, BiConsumer<Key, Key> visit) {
+    if (revision <= lastOmission && omitted.containsKey(revision)) {
+      omitted
+          .get(revision)
+          .asRanges()
+          .forEach(keys -> visit.accept(keys.lowerEndpoint(), keys.upperEndpoint()));
+    }
     Span span = largeRevisions.get(revision);
     if (span != null) {
       visit.accept(span.first(), span.last());
@@ -144,7 +199,9 @@ public final class History implements AutoCloseable {
   /** Returns the revision that was given to {@link #pass}, while that revision is held. */
   public OptionalLong passed() {
     long oldest = forgotten + 1;
-    return oldest <= newest && startOf(oldest) == startOf(oldest + 1)
+    return oldest <= newest
+            && startOf(oldest) == startOf(oldest + 1)
+            && !omitted.containsKey(oldest)
         ? OptionalLong.of(oldest)
         : OptionalLong.empty();
   }
@@ -270,6 +327,7 @@ public final class History implements AutoCloseable {
   public void forgetOldest() {
     forgotten++;
     largeRevisions.remove(forgotten);
+    omitted.remove(forgotten);
     ring.dropBefore(startOf(forgotten + 1));
     starts.dropBefore(slot(forgotten + 1));
     samples.dropBefore(ring.start());

@@ -30,7 +30,7 @@ public final class HistoryPins {
    */
   public record Limits(long surplusBytes, long stateBytes) {
 
-    /** Exceeds the history of the largest revision that one command can create. */
+    /** Holds the deletion of half a million small keys. */
     private static final long MIN_SURPLUS_BYTES = 64 << 20;
 
     /** Room for the largest single change and for the granularity of allocation. */
@@ -43,6 +43,11 @@ public final class HistoryPins {
     public static Limits of(long memoryBytes) {
       return new Limits(
           Math.max(MIN_SURPLUS_BYTES, memoryBytes / 4), memoryBytes - LAST_RESERVE_BYTES);
+    }
+
+    /** Returns the limits for a replayed state, whose reader may have all free memory. */
+    public static Limits ofOneReader(long memoryBytes) {
+      return new Limits(memoryBytes, memoryBytes - LAST_RESERVE_BYTES);
     }
   }
 

@@ -35,7 +35,7 @@ public record HistoryRecord(
   static final int FLAGS_AT = 28;
   static final int KEY_LENGTH_AT = 29;
   static final int FIXED_BYTES = 31;
-  private static final int VERSION_BYTES = 32;
+  static final int VERSION_BYTES = 32;
   static final int DELETION = 1;
   static final int REPLACED = 2;
 

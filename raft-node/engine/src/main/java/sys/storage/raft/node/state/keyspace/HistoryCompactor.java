@@ -112,7 +112,7 @@ public final class HistoryCompactor {
 
   /** The oldest revision that this member can read. */
   public long oldest() {
-    return Math.min(required, retained.first());
+    return Math.clamp(retained.first(), Math.min(history.lastOmission(), required), required);
   }
 
   /** The revision up to which a client's compaction is refused. It is the same on all members. */
@@ -138,7 +138,8 @@ public final class HistoryCompactor {
     if (required <= history.forgotten()) {
       return history.forgotten() + 1;
     }
-    return history.end() - history.startOf(required) > limits.historyBytes()
+    return required == history.lastOmission()
+            || history.end() - history.startOf(required) > limits.historyBytes()
         ? required + 1
         : required;
   }
@@ -164,7 +165,8 @@ public final class HistoryCompactor {
   }
 
   private void applyLimits(long newest, long dataBytes) {
-    long within = required;
+    // A member that has recorded the deletion arrives at the same revision, by its size.
+    long within = Math.max(required, history.lastOmission());
     while (newest - within > limits.historyRevisions()
         || history.end() - history.startOf(within + 1) > limits.historyBytes()) {
       within++;
@@ -266,6 +268,21 @@ public final class HistoryCompactor {
     }
     pins.releaseBefore(history.forgotten() + 1);
     retained.giveUpBefore(history.forgotten() + 1, required);
+  }
+
+  /**
+   * Returns the most bytes of changes that one more deletion of the next revision may record. With
+   * a larger one, the revision exceeds the history limit, which compacts it at once. Any member may
+   * therefore omit it.
+   *
+   * @param stateBytes the memory of the state with its history
+   */
+  long roomForDeletion(long next, long stateBytes) {
+    long forReaders = pins.limits().surplusBytes() / 8 * 7 - history.bytesFrom(next);
+    long free = pins.limits().stateBytes() - (stateBytes - dispensableBytes());
+    // Counting the changes for past revisions takes up to a sixteenth more.
+    return Math.max(
+        limits.historyBytes() - history.bytesFrom(next), Math.min(forReaders, free / 17 * 16));
   }
 
   /** Sets the readers for which a surplus is kept. */

@@ -103,6 +103,12 @@ public final class KeyRecordStore implements AutoCloseable {
     }
   }
 
+  /** Removes a key that exists, and has this length together with its value. */
+  void removeLive(Key key, int bytes) {
+    counts.replaced(key, bytes, 0);
+    remove(key);
+  }
+
   /** Counts the live keys of a range that is not inverted. */
   Amount count(KeyRange range) {
     return counts.count(range, this);

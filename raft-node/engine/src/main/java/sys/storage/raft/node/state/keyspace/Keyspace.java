@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.state.auth.PermissionChecker;
@@ -16,6 +17,7 @@ import sys.storage.raft.node.state.history.History;
 import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.HistoryRecord;
 import sys.storage.raft.node.state.history.HistoryRetention;
+import sys.storage.raft.node.state.history.KeySpans;
 import sys.storage.raft.node.state.history.RetainedHistory;
 import sys.storage.raft.node.state.quota.Amount;
 import sys.storage.raft.node.state.quota.Quota;
@@ -115,6 +117,7 @@ public final class Keyspace implements AutoCloseable {
    */
   private Keyspace after(long last) {
     compactor.forgetAll(revision);
+    leases.silence().forget();
     history.pass(last);
     countHistory.close();
     HistoryCompactor.Reach passed = compactor.reach().skippedTo(last);
@@ -266,10 +269,81 @@ public final class Keyspace implements AutoCloseable {
   }
 
   /**
-   * Deletes one slice of a range as part of the next revision, and returns the deleted keys. This
-   * is faster than {@link #delete} for each key, because no key is looked up again.
+   * Deletes a range as part of the next revision. A deletion for whose changes this member has no
+   * room is {@linkplain History#omit omitted} from the history.
+   *
+   * @param deleted receives the former versions, in key order
+   * @return the number of deleted keys
    */
-  public Slice deleteSlice(KeyRange range, Optional<Key> after) {
+  public long deleteRange(KeyRange range, Consumer<KeyValue> deleted) {
+    long before = size;
+    Optional<KeySpans> omitted =
+        omissionUnless(
+            range.onlyKey().isPresent()
+                || History.bytesOfDeleting(amount(range)) <= roomForDeletion());
+    Optional<Key> after = Optional.empty();
+    do {
+      Slice slice;
+      if (omitted.isPresent()) {
+        slice = scan(range, after, revision + 1, Integer.MAX_VALUE);
+        slice.items().forEach(item -> erase(item, omitted.get()));
+      } else {
+        slice = deleteSlice(range, after);
+      }
+      slice.items().forEach(deleted);
+      after = slice.resumeAfter();
+    } while (after.isPresent());
+    return finishDeletion(before, omitted);
+  }
+
+  /** Deletes the keys of a lease like those of a range, and returns their number. */
+  public long deleteKeysOf(long lease) {
+    long before = size;
+    Optional<KeySpans> omitted = omissionUnless(fitsIntoHistory(lease));
+    for (List<Key> keys = leases.keysOf(lease, SLICE_RECORDS);
+        !keys.isEmpty();
+        keys = leases.keysOf(lease, Optional.of(keys.getLast()), SLICE_RECORDS)) {
+      for (Key key : keys) {
+        omitted.ifPresentOrElse(spans -> erase(get(key).orElseThrow(), spans), () -> delete(key));
+      }
+    }
+    return finishDeletion(before, omitted);
+  }
+
+  private boolean fitsIntoHistory(long lease) {
+    long left = roomForDeletion();
+    for (List<Key> keys = leases.keysOf(lease, SLICE_RECORDS);
+        !keys.isEmpty() && left >= 0;
+        keys = leases.keysOf(lease, Optional.of(keys.getLast()), SLICE_RECORDS)) {
+      left -=
+          History.bytesOfDeleting(
+              new Amount(keys.size(), keys.stream().mapToLong(this::bytesOf).sum()));
+    }
+    return left >= 0;
+  }
+
+  private long roomForDeletion() {
+    return compactor.roomForDeletion(revision + 1, memoryBytes());
+  }
+
+  private static Optional<KeySpans> omissionUnless(boolean fits) {
+    return fits ? Optional.empty() : Optional.of(new KeySpans());
+  }
+
+  private long finishDeletion(long sizeBefore, Optional<KeySpans> omitted) {
+    omitted.filter(_ -> size < sizeBefore).ifPresent(keys -> history.omit(revision + 1, keys));
+    return sizeBefore - size;
+  }
+
+  /** Deletes a key without a change in the history, and so without a tombstone. */
+  private void erase(KeyValue live, KeySpans omitted) {
+    records.removeLive(live.key(), live.bytes());
+    discount(live);
+    omitted.add(live.key());
+  }
+
+  /** This is faster than {@link #delete} for each key, because no key is looked up again. */
+  private Slice deleteSlice(KeyRange range, Optional<Key> after) {
     compactor.makeRoom(memoryBytes());
     // A tombstone replaces each record in its block, so the index and its iterator do not change.
     return scan(
@@ -291,11 +365,15 @@ public final class Keyspace implements AutoCloseable {
     }
     long position = remember(key, old, true);
     records.put(key, block, new KeyRecord(revision + 1, position, Optional.empty()));
-    leases.detach(before.get().lease(), key);
-    hash.remove(before.get());
-    quotas.count(key, before.get().bytes(), 0);
-    size--;
+    discount(before.get());
     return true;
+  }
+
+  private void discount(KeyValue deleted) {
+    leases.detach(deleted.lease(), deleted.key());
+    hash.remove(deleted);
+    quotas.count(deleted.key(), deleted.bytes(), 0);
+    size--;
   }
 
   private long remember(Key key, Optional<KeyRecord> old, boolean deletion) {

@@ -45,6 +45,7 @@ public final class Leases implements AutoCloseable {
   /** The attached keys, each prefixed with its lease id. Created when the first key is attached. */
   private Optional<KeyIndex> keys = Optional.empty();
 
+  private final LeaseSilence silence = new LeaseSilence();
   private long sum;
 
   /** A lease's granted TTL, and who was granted it. */
@@ -86,6 +87,11 @@ public final class Leases implements AutoCloseable {
   /** Returns a copy of the leases, by id. */
   public SortedMap<Long, Lease> all() {
     return new TreeMap<>(granted);
+  }
+
+  /** The hash leaves this out, because a standby does not follow all of its changes. */
+  public LeaseSilence silence() {
+    return silence;
   }
 
   /** Returns the number of leases by holder. It may be read during a write. */
@@ -141,6 +147,7 @@ public final class Leases implements AutoCloseable {
     if (lease != null) {
       holders.add(lease.holder(), -1);
       sum -= hash(id, lease);
+      silence.remove(id);
       journal.add(id);
     }
   }

@@ -54,7 +54,9 @@ public record EtcdFindings(
     /** etcd does not show whether a password has changed. */
     UNKNOWN_PASSWORDS,
     /** The release and the quota of a member are not known. */
-    UNCHECKED_MEMBER
+    UNCHECKED_MEMBER,
+    /** etcd has keys of its v2 API, which are not copied. */
+    V2_KEYS
   }
 
   /**

@@ -115,7 +115,8 @@ public final class PinnedRevision implements RangeSource, AutoCloseable {
 
   private boolean isReadable(Keyspace keyspace) {
     long oldest = pin.isReleased() ? keyspace.oldestRevision() : keyspace.history().forgotten();
-    return oldest <= revision && revision <= keyspace.revision();
+    return Math.max(oldest, keyspace.history().lastOmission()) <= revision
+        && revision <= keyspace.revision();
   }
 
   @Override

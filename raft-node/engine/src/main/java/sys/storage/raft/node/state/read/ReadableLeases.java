@@ -11,6 +11,7 @@ import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.keyspace.LeaseJournal;
+import sys.storage.raft.node.state.keyspace.LeaseSilence;
 
 /**
  * The leases, their keys, and who may use those keys.
@@ -39,6 +40,9 @@ public interface ReadableLeases extends ReadableRights {
 
   /** Returns the next {@code limit} keys that are attached to a lease, in key order. */
   List<Key> keysOfLease(long id, Optional<Key> after, int limit);
+
+  /** Returns the silent leases, which the caller must not change. Never blocks. */
+  LeaseSilence leaseSilence();
 
   /** Returns the number of leases. Never blocks. */
   int leaseCount();

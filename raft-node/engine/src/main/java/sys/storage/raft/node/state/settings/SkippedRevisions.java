@@ -1,5 +1,7 @@
 package sys.storage.raft.node.state.settings;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import sys.storage.raft.client.settings.FeatureLevel;
 
 /**
@@ -47,6 +49,11 @@ public final class SkippedRevisions {
     return FeatureLevel.REVISIONS_BY_CLOCK.isActiveAt(featureLevel) && isPlausible
         ? clock
         : Math.max(clock, revision + LEAST_GAP);
+  }
+
+  /** Returns a revision beyond all that a cluster with this revision can have made until a time. */
+  public static long lastUsedUntil(Instant time, long revision) {
+    return last(FeatureLevel.HIGHEST, ChronoUnit.MICROS.between(Instant.EPOCH, time), revision);
   }
 
   /**

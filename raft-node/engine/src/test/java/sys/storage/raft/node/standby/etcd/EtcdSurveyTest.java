@@ -23,7 +23,12 @@ class EtcdSurveyTest {
     var member = new EtcdClient.Member(1, List.of(url));
     var status =
         new EtcdClient.MemberStatus(
-            answering, EtcdRelease.UNKNOWN, EtcdRelease.UNKNOWN, OptionalLong.empty(), false);
+            answering,
+            EtcdRelease.UNKNOWN,
+            EtcdRelease.UNKNOWN,
+            OptionalLong.empty(),
+            false,
+            false);
     var survey =
         new EtcdSurvey(
             List.of("http://etcd:2379"),
