@@ -49,7 +49,7 @@ class RootPasswordTest {
     assertThat(read("other", "eA==", "1")).asString().contains("under the key password");
     assertThat(read("\n")).asString().contains("has no password");
     assertThat(read("password", "/w==", "1")).asString().contains("not UTF-8");
-    assertThat(read("é".repeat(37))).asString().contains("over 72 bytes").doesNotContain("é");
+    assertThat(read("é".repeat(37))).asString().contains("1 to 72 bytes").doesNotContain("é");
   }
 
   @Test

@@ -85,15 +85,22 @@ class KeyBucketWriterTest {
 
   @Test
   void theWritesOfARevisionKeepTheirOrder() throws IOException {
+    var changes = List.of(creation(1, "z"), creation(1, "a"));
+    assertThat(records(1, 1, changes, version("a", "1", 1), version("z", "2", 1)))
+        .containsExactly("2_0 z=2", "2_1 a=1");
+  }
+
+  @Test
+  void theHistoryBeginsAfterARevisionThatChangesAKeyTwice() throws IOException {
     var changes =
         List.of(
             creation(1, "z"),
             creation(1, "a"),
             deletion(1, version("z", "old", 1)),
             creation(1, "z"));
-
     assertThat(records(1, 1, changes, version("a", "1", 1), version("z", "new", 1)))
-        .containsExactly("2_0 z=old", "2_1 a=1", "2_2t z=", "2_3 z=new");
+        .containsExactly(
+            "2_0 a=1", "2_1 z=new", "3_0t =", "finishedCompactRev 3_0", "scheduledCompactRev 3_0");
   }
 
   @Test

@@ -58,7 +58,7 @@ final class SnapshotStreamTask implements BlockingCallRunner.Work {
   /** A nightly job must not replace a good file with a stale one. */
   private StatusRuntimeException refusal() {
     return EtcdErrors.notHere(
-        "etcdserver: %s. To rescue what this member has, run raft-node backup --allow-unconfirmed, or create a RaftBackup with allowUnconfirmed"
+        "etcdserver: no snapshot, because %s. To rescue what this member has, run raft-node backup --allow-unconfirmed, or create a RaftBackup with allowUnconfirmed"
             .formatted(
                 store
                     .node()

@@ -26,7 +26,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sys.storage.raft.etcd.api.AuthGrpc;
 import sys.storage.raft.node.fairness.Holder;
 import sys.storage.raft.node.member.UncaughtErrors;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
@@ -172,7 +171,8 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
   public final void refuse(MemoryExhaustedException reason) {
     over.set(true);
     trace(new Metadata());
-    Status status = forClient(TooManyRequests.because(reason));
+    Status status =
+        TooManyRequests.forClientOf(getMethodDescriptor(), TooManyRequests.because(reason));
     endNow(status, () -> finish(status, new Metadata()));
   }
 
@@ -326,27 +326,8 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
   }
 
   private void respond(Status status, Metadata trailers) {
-    Status sent = forClient(status);
+    Status sent = TooManyRequests.forClientOf(getMethodDescriptor(), status);
     end(sent, () -> finish(sent, trailers));
-  }
-
-  private Status forClient(Status status) {
-    Optional<String> overload = TooManyRequests.reasonOf(status);
-    if (overload.isEmpty()) {
-      return status;
-    }
-    // etcd's Go client reopens a watch stream after UNAVAILABLE, but not after RESOURCE_EXHAUSTED.
-    if (getMethodDescriptor().getType() == MethodType.BIDI_STREAMING) {
-      return Status.UNAVAILABLE.withDescription(status.getDescription());
-    }
-    // It logs in before it opens a stream, and derives the code of that call from a text that it
-    // knows.
-    return AuthGrpc.getAuthenticateMethod()
-            .getFullMethodName()
-            .equals(getMethodDescriptor().getFullMethodName())
-        ? Status.UNAVAILABLE.withDescription(
-            "etcdserver: too many requests for a login: " + overload.get())
-        : status;
   }
 
   /** Ends the call without a response, because the client has gone. Must run on the event loop. */

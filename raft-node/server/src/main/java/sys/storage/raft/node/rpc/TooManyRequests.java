@@ -1,7 +1,10 @@
 package sys.storage.raft.node.rpc;
 
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
 import java.util.Optional;
+import sys.storage.raft.etcd.api.AuthGrpc;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
 
 /**
@@ -21,6 +24,24 @@ public final class TooManyRequests {
 
   public static Status because(MemoryExhaustedException reason) {
     return because(String.valueOf(reason.getMessage()));
+  }
+
+  /** Returns the status that a client of this method gets. Only such a refusal changes. */
+  public static Status forClientOf(MethodDescriptor<?, ?> method, Status status) {
+    Optional<String> reason = reasonOf(status);
+    if (reason.isEmpty()) {
+      return status;
+    }
+    // etcd's Go client reopens a watch stream after UNAVAILABLE, but not after RESOURCE_EXHAUSTED.
+    if (method.getType() == MethodType.BIDI_STREAMING) {
+      return Status.UNAVAILABLE.withDescription(status.getDescription());
+    }
+    // That client logs in before it opens a stream. If it knows the error's text, it ignores the
+    // code.
+    return method.getFullMethodName().equals(AuthGrpc.getAuthenticateMethod().getFullMethodName())
+        ? Status.UNAVAILABLE.withDescription(
+            "etcdserver: the member is too busy for a login: " + reason.get())
+        : status;
   }
 
   /** Returns the reason, or empty if the status is no such refusal. */

@@ -193,8 +193,7 @@ class EtcdApiTest extends SharedCluster {
             .setRangeEnd(bytes("large0"))
             .build();
     assertThatThrownBy(() -> client.keys.deleteRange(deletion.toBuilder().setPrevKv(true).build()))
-        .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: request is too large")
-        .hasMessageContaining("16 MiB");
+        .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: a write returns 16 MiB at most");
     long before = client.put("other", "x");
     DeleteRangeResponse deleted = client.keys.deleteRange(deletion);
     assertThat(deleted.getDeleted()).isEqualTo(18);

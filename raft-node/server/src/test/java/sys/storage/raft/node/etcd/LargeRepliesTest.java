@@ -76,8 +76,7 @@ class LargeRepliesTest {
       TxnRequest readsItsOwnWrite =
           reads(127, "new").addSuccess(0, RequestOp.newBuilder().setRequestPut(put)).build();
       assertThatThrownBy(() -> etcd.keys.txn(readsItsOwnWrite))
-          .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: request is too large")
-          .hasMessageContaining("16 MiB");
+          .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: a write returns 16 MiB at most");
 
       for (int i = 0; i < 60; i++) {
         assertThat(etcd.keys.txn(reads(3, "k").build()).getResponsesCount()).isEqualTo(3);

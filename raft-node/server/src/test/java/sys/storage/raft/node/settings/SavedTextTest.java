@@ -47,9 +47,7 @@ class SavedTextTest {
   private static final String SECRET = "0123456789abcdef0123";
 
   /**
-   * A way to save a text.
-   *
-   * @param cause what a refusal must say; empty if the text must be understood
+   * A way to save a text, with the cause that a refusal must name. Without one, it must be read.
    */
   enum Form {
     PLAIN("", text -> text.getBytes(UTF_8)),

@@ -146,7 +146,12 @@ class StreamConnectionTest {
         var others = requests.newReservation()) {
       others.setTo(requests.limitBytes() * 3 / 4);
 
-      connection(node, proxy(NodeView.class, (_, _) -> Optional.of(member)))
+      connection(
+              node,
+              proxy(
+                  NodeView.class,
+                  (method, _) ->
+                      method.equals("distrust") ? Optional.empty() : Optional.of(member)))
           .accept(
               List.of(
                   new StreamRequest.Get(1, Consistency.LOCAL, key),

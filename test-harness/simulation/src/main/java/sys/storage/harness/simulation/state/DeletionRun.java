@@ -8,10 +8,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -72,7 +72,7 @@ final class DeletionRun {
   private final List<Replica> replicas = new ArrayList<>();
 
   /** The lease of each key. */
-  private final SortedMap<String, Long> keys = new TreeMap<>();
+  private final NavigableMap<String, Long> keys = new TreeMap<>();
 
   DeletionRun(long seed) {
     this.seed = seed;

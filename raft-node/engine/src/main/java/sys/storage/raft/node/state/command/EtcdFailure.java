@@ -41,7 +41,7 @@ public final class EtcdFailure extends Exception {
     FUTURE_REVISION(6, "etcdserver: mvcc: required revision is a future revision"),
     TOO_MUCH_AT_ONCE(
         7,
-        "etcdserver: request is too large, because a write returns 16 MiB at most: ask for no previous values, or read them first"),
+        "etcdserver: a write returns 16 MiB at most: ask for no previous values, or read them first"),
     EMPTY_KEY(8, "etcdserver: key is not provided"),
     KEY_TOO_LONG(9, "etcdserver: request is too large: a key has 4096 bytes at most"),
     VALUE_TOO_LONG(

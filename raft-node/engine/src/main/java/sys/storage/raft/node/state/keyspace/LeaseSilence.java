@@ -4,7 +4,7 @@ import java.io.DataInput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -18,7 +18,7 @@ import sys.storage.raft.etcd.api.LeaseSilenceRequest;
 public final class LeaseSilence {
 
   /** The time of {@link #clockMillis} at which each silence began, by lease id. */
-  private final SortedMap<Long, Long> since = new ConcurrentSkipListMap<>();
+  private final NavigableMap<Long, Long> since = new ConcurrentSkipListMap<>();
 
   /** The sum of the recorded times. */
   private volatile long clockMillis;
@@ -35,13 +35,14 @@ public final class LeaseSilence {
       news.getRenewedList().forEach(since::remove);
       return;
     }
-    long now = clockMillis + (news.getAfter() == records ? news.getMillis() : 0);
+    long previous = records;
+    long now = clockMillis + (news.getAfter() == previous ? news.getMillis() : 0);
     clockMillis = now;
     if (news.getNewTerm()) {
       Long shared = now;
       leases.forEach(id -> since.putIfAbsent(id, shared));
     }
-    records++;
+    records = previous + 1;
   }
 
   /** The number of recorded times, by which a request names the one that it follows. */
