@@ -74,7 +74,7 @@ func (e logEntry) asEtcdStoresIt() ([]byte, error) {
 	var stored pb.InternalRaftRequest
 	var err error
 	switch e.Type {
-	case "":
+	case "", "LeaseSilenceRequest": // These change no key.
 		return nil, nil
 	case "PutRequest":
 		stored.Put = new(pb.PutRequest)

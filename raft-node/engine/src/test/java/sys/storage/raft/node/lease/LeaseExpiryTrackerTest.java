@@ -8,6 +8,8 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LeaseExpiryTrackerTest {
 
@@ -35,6 +37,20 @@ class LeaseExpiryTrackerTest {
     for (long end = now + nanos; now - end < 0; now += INTERVAL) {
       assertThat(look(TERM)).isEmpty();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 2", "true, 5"})
+  void silenceUnderEarlierLeadersCountsUnlessThisOneHasRenewedTheLease(
+      boolean renewed, long seconds) {
+    granted.put(7L, 5L);
+    look(TERM);
+    if (renewed) {
+      deadlines.renew(7, 5, TERM, now);
+    }
+    deadlines.shorten(7, 3 * SECOND, TERM, now);
+    pass(seconds * SECOND);
+    assertThat(look(TERM)).containsExactly(7L);
   }
 
   @Test

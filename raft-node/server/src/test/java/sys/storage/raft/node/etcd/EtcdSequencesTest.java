@@ -9,9 +9,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,6 +22,8 @@ import sys.storage.raft.etcd.api.PutResponse;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeRequest.SortOrder;
 import sys.storage.raft.etcd.api.RangeRequest.SortTarget;
+import sys.storage.raft.etcd.api.RequestOp;
+import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.RealEtcd;
 import sys.storage.raft.node.testing.TestCluster;
@@ -35,6 +39,8 @@ class EtcdSequencesTest {
   private static final int SEQUENCES = Integer.getInteger("etcd.sequences", 100);
   private static final long SEED = Long.getLong("etcd.seed", 1);
   private static final int REQUESTS = 30;
+  private static final String DUPLICATE =
+      "INVALID_ARGUMENT: etcdserver: duplicate key given in txn request";
 
   /** Etcd leaves it out from 3.7 on where only keys are asked for. All values here have a text. */
   private static final Pattern LEASE_OF_KEY_ALONE = Pattern.compile("(version: \\d+) lease: \\d+");
@@ -56,8 +62,15 @@ class EtcdSequencesTest {
       Deque<String> story = new ArrayDeque<>();
       for (int i = 0; i < SEQUENCES * REQUESTS; i++) {
         MessageLite request = requests.next();
-        Object wanted = real.answer(request);
         Object found = clients.get(random.nextInt(clients.size())).answer(request);
+        if (text(found).equals(DUPLICATE) && request instanceof TxnRequest txn) {
+          // etcd finds a key that two nested transactions put and delete in only one of the orders.
+          assertThat(Stream.of(txn, reversed(txn)).map(it -> text(real.answer(onlyChecked(it)))))
+              .as(text(request))
+              .contains(DUPLICATE);
+          continue;
+        }
+        Object wanted = real.answer(request);
         story.add(text(request) + "-> " + text(wanted));
         if (story.size() > 12) {
           story.remove();
@@ -80,6 +93,27 @@ class EtcdSequencesTest {
       clients.forEach(EtcdClient::close);
       System.out.printf("etcd: %,d requests, the same answers%n", SEQUENCES * REQUESTS);
     }
+  }
+
+  /** Puts a transaction into a branch that is never taken. */
+  private static TxnRequest onlyChecked(TxnRequest txn) {
+    return TxnRequest.newBuilder().addFailure(RequestOp.newBuilder().setRequestTxn(txn)).build();
+  }
+
+  private static TxnRequest reversed(TxnRequest txn) {
+    return TxnRequest.newBuilder()
+        .addAllSuccess(reversed(txn.getSuccessList()))
+        .addAllFailure(reversed(txn.getFailureList()))
+        .build();
+  }
+
+  private static List<RequestOp> reversed(List<RequestOp> operations) {
+    return operations.reversed().stream()
+        .map(it ->
+            it.hasRequestTxn()
+                ? it.toBuilder().setRequestTxn(reversed(it.getRequestTxn())).build()
+                : it)
+        .toList();
   }
 
   /** A put may keep the value of a missing key and name a missing lease. Etcd 3.6 names the key. */

@@ -101,6 +101,7 @@ class LimitsTest extends SharedCluster {
   private static final Set<String> RARE_CASES =
       Set.of(
           "Compact, usual",
+          "Compact, revision 0",
           "Txn, success request_range revision " + Long.MIN_VALUE,
           "RoleGrantPermission, perm permType 99");
 

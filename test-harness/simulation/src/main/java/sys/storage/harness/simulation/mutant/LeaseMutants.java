@@ -11,7 +11,6 @@ import sys.storage.harness.mutation.Edit.CallReplaced;
 import sys.storage.harness.mutation.Edit.CallSkipped;
 import sys.storage.harness.mutation.Edit.CallsInstead;
 import sys.storage.harness.mutation.Edit.ConstantIs;
-import sys.storage.harness.mutation.Edit.Returns;
 import sys.storage.harness.mutation.Mutant;
 
 /** Mutants of the rules for the duration and expiry of client leases. */
@@ -70,11 +69,6 @@ final class LeaseMutants {
             "The next leader counts the time since before the renewal.",
             killedBy("LeasesEndInTime"),
             server("lease.Lessor", new CallGives("recorded", "contains", false))),
-        mutant(
-            "a renewal at a new leader does not protect a lease from its former silence",
-            "The client relies on the full TTL.",
-            killedBy("LeasesEndInTime"),
-            server("lease.LeaseExpiryTracker$Deadline", new Returns("promised", false))),
         mutant(
             "a lease is revoked only once",
             "The command may be refused or lost, and the number may be used again.",

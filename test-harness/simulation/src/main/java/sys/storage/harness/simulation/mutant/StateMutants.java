@@ -26,7 +26,7 @@ final class StateMutants {
         mutant(
             "a large lease ends in several revisions",
             "Readers see a part of its keys.",
-            killedBy("DeletionsAreWhole"),
+            killedBy("DeletionsAreWhole", "WatchesSurviveDeletions"),
             server("state.etcd.EtcdExecutor", new CallGives("revoke", "isActiveAt", false))),
         mutant(
             "a deletion that the history omits is hidden from its watches",
