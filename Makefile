@@ -352,7 +352,7 @@ test-restarts: ROUNDS = 10
 test-restarts: build go-sessions ## restart members with TLS and users in turn, under etcd's Go client: ROUNDS=n
 	@$(TESTS) --report '^restarts: ' -pl raft-node/server -am -Dgroups=etcd -Dexcluded.groups=real -Dtest=PlannedRestartsTest -Drestart.rounds='$(ROUNDS)'
 
-FROM ?= 7673b3d9
+FROM ?= 7e7ad11b
 .PHONY: test-upgrade
 # The earlier release is built outside this clone, because 28b8301 cannot be built in a path that
 # contains a space.

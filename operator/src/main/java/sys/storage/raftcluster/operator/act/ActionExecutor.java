@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.Problem;
@@ -35,12 +34,6 @@ public final class ActionExecutor {
   private static final int CONFLICT = 409;
   private static final int CLIENT_ERRORS = 400;
   private static final int SERVER_ERRORS = 500;
-
-  /**
-   * Extracts the operator epoch that a member knows from the text of its refusal. Members of an
-   * earlier release report that epoch only in the text, not in a separate field.
-   */
-  private static final Pattern KNOWN_EPOCH = Pattern.compile("is older than ([0-9]{1,18})");
 
   private final KubernetesWrites kubernetes;
   private final AdminClients nodes;
@@ -320,16 +313,7 @@ public final class ActionExecutor {
   }
 
   private boolean outbids(Problem problem) {
-    return problem
-        .operatorEpoch()
-        .or(() ->
-            KNOWN_EPOCH
-                .matcher(problem.detail())
-                .results()
-                .map(known -> Long.valueOf(known.group(1)))
-                .findFirst())
-        .filter(epoch::raiseAbove)
-        .isPresent();
+    return problem.operatorEpoch().filter(epoch::raiseAbove).isPresent();
   }
 
   private static Outcome write(Runnable write) {

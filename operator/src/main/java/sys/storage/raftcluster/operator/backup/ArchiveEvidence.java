@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.client.admin.NodeStatus;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.observe.MemberReports;
 import sys.storage.raftcluster.operator.reason.BackupReason;
@@ -61,8 +60,7 @@ final class ArchiveEvidence {
                   missingKey.get(),
                   cluster.getSpec().backup().destination().encryption().keySecret()));
     }
-    if (progress.filter(it -> isRecent(age.plusMillis(it.delayMillis()))).isPresent()
-        || (steady && isRecent(age) && members.stream().anyMatch(ArchiveEvidence::cannotReport))) {
+    if (progress.filter(it -> isRecent(age.plusMillis(it.delayMillis()))).isPresent()) {
       return Finding.yes(
           BackupReason.ARCHIVING,
           "the log is being archived continuously to "
@@ -91,10 +89,5 @@ final class ArchiveEvidence {
 
   private static boolean isRecent(Duration delay) {
     return delay.compareTo(LONGEST_DELAY) <= 0;
-  }
-
-  private static boolean cannotReport(NodeStatus member) {
-    return member.featureLevel().map(NodeStatus.FeatureLevel::highest).orElse(0)
-        < FeatureLevel.ARCHIVE_PROGRESS.number();
   }
 }

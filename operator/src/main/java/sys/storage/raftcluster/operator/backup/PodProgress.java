@@ -40,9 +40,6 @@ sealed interface PodProgress {
   /** Kubernetes has terminated the pod and will not restart it. A new pod may succeed. */
   record Lost(String why) implements PodProgress {}
 
-  /** Part of picocli's error message for a command that the release does not have. */
-  String UNKNOWN_COMMAND = "Unmatched argument";
-
   /** The reason that the kubelet reports for a container that exceeded its memory limit. */
   String OUT_OF_MEMORY = "OOMKilled";
 
@@ -103,12 +100,6 @@ sealed interface PodProgress {
     return Stream.of(container.getState(), container.getLastState())
         .flatMap(state -> lastWords(state).stream())
         .findFirst()
-        .map(words ->
-            words.contains(UNKNOWN_COMMAND)
-                ? ("image %s is from an earlier release that does not support this operation:"
-                        + " set a newer image in the RaftCluster")
-                    .formatted(container.getImage())
-                : words)
         .or(() -> waiting(container));
   }
 

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.workload.AuthSupport;
 import sys.storage.raftcluster.operator.workload.ClaimTemplates;
 import sys.storage.raftcluster.operator.workload.Labels;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
@@ -39,11 +38,10 @@ public final class DesiredStateDiffCache {
       boolean certified,
       Supplier<Optional<String>> compare) {
     String versions =
-        "%d %d %s %s %s %s %s %s"
+        "%d %d %s %s %s %s %s"
             .formatted(
                 cluster.getMetadata().getGeneration(),
                 MemoryGuard.recordedData(cluster),
-                AuthSupport.isLacking(cluster),
                 ClaimTemplates.inputs(cluster),
                 Labels.servingMember(cluster),
                 found.getMetadata().getResourceVersion(),

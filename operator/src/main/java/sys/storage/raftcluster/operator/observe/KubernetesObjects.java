@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.login.RootSecret;
 import sys.storage.raftcluster.operator.workload.ClaimOwner;
@@ -134,7 +135,8 @@ public record KubernetesObjects(
                 claims,
                 MemoryGuard.reduction(cluster, set),
                 ServingLabel.outdated(cluster, all),
-                readyImages(set, pods, now)),
+                readyImages(set, pods, now),
+                running(cluster.getSpec().image(), pods)),
             memory,
             now),
         pods(cluster, names::ordinal, set, pods, podEvents, now),
@@ -246,7 +248,7 @@ public record KubernetesObjects(
         tls,
         primary,
         rollout,
-        memory.rootPasswords().last(cluster, pods, now));
+        memory.rootPasswords().last(cluster, now));
   }
 
   /** Compares the admin Secret. Not cached, because an old secret expires with time. */
@@ -477,6 +479,16 @@ public record KubernetesObjects(
             .filter(metadata -> metadata.getName().equals(pod))
             .filter(metadata -> metadata.getDeletionTimestamp() == null)
             .anyMatch(metadata -> metadata.getCreationTimestamp().compareTo(deleted) <= 0);
+  }
+
+  private static Set<String> running(String image, Collection<Pod> pods) {
+    return pods.stream()
+        .filter(pod ->
+            pod.getSpec().getContainers().stream()
+                .anyMatch(
+                    it -> it.getName().equals(Names.CONTAINER) && image.equals(it.getImage())))
+        .map(pod -> pod.getMetadata().getName())
+        .collect(Collectors.toSet());
   }
 
   /** A webhook may have rewritten a pod's image, so the template counts where the pod has it. */

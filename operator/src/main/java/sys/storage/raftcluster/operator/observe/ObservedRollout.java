@@ -19,21 +19,24 @@ import sys.storage.raftcluster.operator.workload.MemoryReduction;
  * @param memory the spec's update, if it may leave the members less memory
  * @param misrouted the pods whose serving label is missing or wrong
  * @param readyImages the images of the voters that are ready
+ * @param ofSpecImage the pods that run {@code spec.image}
  */
 public record ObservedRollout(
     boolean templatePending,
     Map<String, Long> capacities,
     Optional<MemoryReduction> memory,
     Set<String> misrouted,
-    Set<String> readyImages) {
+    Set<String> readyImages,
+    Set<String> ofSpecImage) {
   /** Kubernetes has nothing left to do. */
   public static final ObservedRollout COMPLETE =
-      new ObservedRollout(false, Map.of(), Optional.empty(), Set.of(), Set.of());
+      new ObservedRollout(false, Map.of(), Optional.empty(), Set.of(), Set.of(), Set.of());
 
   public ObservedRollout {
     capacities = Map.copyOf(capacities);
     misrouted = Set.copyOf(misrouted);
     readyImages = Set.copyOf(readyImages);
+    ofSpecImage = Set.copyOf(ofSpecImage);
   }
 
   static ObservedRollout of(
@@ -41,7 +44,8 @@ public record ObservedRollout(
       Collection<PersistentVolumeClaim> claims,
       Optional<MemoryReduction> memory,
       Set<String> misrouted,
-      Set<String> readyImages) {
+      Set<String> readyImages,
+      Set<String> ofSpecImage) {
     var capacities = new HashMap<String, Long>();
     for (PersistentVolumeClaim claim : claims) {
       Optional.ofNullable(claim.getStatus())
@@ -55,6 +59,7 @@ public record ObservedRollout(
         capacities,
         memory,
         misrouted,
-        readyImages);
+        readyImages,
+        ofSpecImage);
   }
 }

@@ -1,19 +1,13 @@
 package sys.storage.raftcluster.operator.observe;
 
-import static java.util.stream.Collectors.toUnmodifiableSet;
-
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import sys.storage.raftcluster.api.Protection;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.workload.AuthSupport;
-import sys.storage.raftcluster.operator.workload.Names;
 
 /** Remembers each cluster's root password as last read, and the failed attempts to set it. */
 public final class RootPasswordTracker {
@@ -63,7 +57,7 @@ public final class RootPasswordTracker {
   }
 
   /** Returns empty for a cluster that requires no login. */
-  Optional<ObservedAuth> last(RaftCluster cluster, Collection<Pod> pods, Instant now) {
+  Optional<ObservedAuth> last(RaftCluster cluster, Instant now) {
     if (!Protection.of(cluster).auth().asked()) {
       return Optional.empty();
     }
@@ -72,20 +66,8 @@ public final class RootPasswordTracker {
     return Optional.of(
         new ObservedAuth(
             found.password,
-            pods.stream()
-                .filter(
-                    pod -> runs(pod, cluster.getSpec().image()) && !AuthSupport.isRequiredBy(pod))
-                .map(pod -> pod.getMetadata().getName())
-                .collect(toUnmodifiableSet()),
             found.failedAt.plus(lasting ? LONG_PAUSE : SHORT_PAUSE).isAfter(now),
-            lasting ? Optional.of(found.why) : Optional.empty(),
-            cluster.getSpec().image(),
-            AuthSupport.isLacking(cluster)));
-  }
-
-  private static boolean runs(Pod pod, String image) {
-    return pod.getSpec().getContainers().stream()
-        .anyMatch(it -> it.getName().equals(Names.CONTAINER) && image.equals(it.getImage()));
+            lasting ? Optional.of(found.why) : Optional.empty()));
   }
 
   /** Forgets a cluster that is gone, or requires no login. */

@@ -89,7 +89,7 @@ final class ClusterCreation {
         var first =
             new Action.Addressee(
                 name, pod.address().orElse(""), seen.recorded().clusterId().orElseThrow(), 0);
-        yield StandbyTransition.beforeBootstrap(desired, seen, pod, first, blank)
+        yield StandbyTransition.beforeBootstrap(desired, seen, first, blank)
             .orElseGet(() ->
                 desired.restores()
                     ? new Action.Restore(first, blank.member().id())

@@ -6,7 +6,6 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sys.storage.raft.client.admin.NodeStatus;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raftcluster.api.Annotations;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
@@ -156,10 +155,6 @@ final class FormerMembers {
         .seen()
         .node(claim.ordinal())
         .filter(node -> node.state().equals(NodeStatus.ACTIVE))
-        .filter(node ->
-            node.featureLevel()
-                .filter(level -> FeatureLevel.FENCED_MEMBERS.isActiveAt(level.highest()))
-                .isPresent())
         .map(node ->
             new Action.Fence(situation.addressee(node), node.member().id(), situation.clusterId()));
   }

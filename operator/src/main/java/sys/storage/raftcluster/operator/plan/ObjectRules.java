@@ -18,7 +18,6 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  *   <li>An object that belongs to someone else has a name that the cluster needs: wait.
  *   <li>The disruption budget allows too many evictions: {@link Evictions}.
  *   <li>An update has just become too small for the data, or large enough: {@link MemoryFit}.
- *   <li>The image proves too old for {@code spec.auth}: {@link Authentication#checkImage}.
  *   <li>The cluster is to become a standby or a primary, or a member has the wrong endpoints or
  *       credentials for the primary: {@link StandbyTransition}.
  *   <li>A certificate is missing or about to expire, or the members are ready for the next TLS
@@ -36,7 +35,6 @@ final class ObjectRules {
         .or(() -> namesTaken(seen))
         .or(() -> Evictions.restrict(desired, seen, now))
         .or(() -> MemoryFit.beforeWrites(seen))
-        .or(() -> Authentication.checkImage(seen))
         .or(() -> StandbyTransition.next(desired, seen))
         .or(() -> TlsMaintenance.next(seen))
         .or(() -> VolumeProof.maintain(desired, seen))
@@ -75,7 +73,7 @@ final class ObjectRules {
                 HoldReason.NAME_TAKEN, HoldReason.nameTaken(List.of(taken.get(managedObject)))));
   }
 
-  private static Optional<Action> objects(DesiredState desired, Observation seen) {
+  static Optional<Action> objects(DesiredState desired, Observation seen) {
     ObservedWorkload workload = seen.workload();
     for (ManagedObject managedObject : ManagedObject.values()) {
       if (workload.wrong().containsKey(managedObject)) {

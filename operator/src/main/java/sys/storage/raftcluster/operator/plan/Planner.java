@@ -13,6 +13,7 @@ import sys.storage.raftcluster.operator.observe.Observation;
  * <ol>
  *   <li>The cluster is paused: wait, but first remove any owner reference that would let Kubernetes
  *       garbage-collect a claim.
+ *   <li>A member's release is too old: {@link OldMembers}.
  *   <li>{@link ObjectRules} keep the Kubernetes objects as the spec describes them.
  *   <li>{@link PodRules} give each member a pod that can start.
  *   <li>{@link QuorumRules} get the cluster a leader and a single set of voters, or hibernate it.
@@ -56,7 +57,8 @@ public final class Planner {
   }
 
   private static Action firstRule(DesiredState desired, Observation seen, Instant now) {
-    Optional<Action> ofObjects = ObjectRules.next(desired, seen, now);
+    Optional<Action> ofObjects =
+        OldMembers.next(desired, seen, now).or(() -> ObjectRules.next(desired, seen, now));
     Action guarded =
         MajorityGuard.check(
             desired, seen, now, ofObjects.orElseGet(() -> members(desired, seen, now)));

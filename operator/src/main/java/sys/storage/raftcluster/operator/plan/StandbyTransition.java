@@ -40,22 +40,15 @@ public final class StandbyTransition {
    * accepts a write from a client.
    */
   static Optional<Action> beforeBootstrap(
-      DesiredState desired,
-      Observation seen,
-      ObservedPod pod,
-      Action.Addressee first,
-      NodeStatus blank) {
+      DesiredState desired, Observation seen, Action.Addressee first, NodeStatus blank) {
+
     if (!desired.standby()) {
       // If the node has stored a primary's endpoints and credentials, then spec.replicaOf was
       // removed before the bootstrap. Delete them, or the empty cluster would start as a standby
       // and then take over from the primary.
       return accessVersion(blank).map(_ -> new Action.SetPrimaryAccess(first, Optional.empty()));
     }
-    if (!canFollow(seen, blank) && pod.outdated()) {
-      return Optional.of(
-          MemberPodLifecycle.restart(seen, pod, "its release does not support " + feature(seen)));
-    }
-    Optional<Action.Hold> lacking = noAccess(seen).or(() -> tooOld(seen, Stream.of(blank)));
+    Optional<Action.Hold> lacking = noAccess(seen);
     if (lacking.isPresent()) {
       return Optional.of(lacking.get());
     }
@@ -104,14 +97,8 @@ public final class StandbyTransition {
 
   /** Returns the problem that blocks the next standby step, if a person has to fix it. */
   public static Optional<Action.Hold> obstacle(DesiredState desired, Observation seen) {
-    Stream<NodeStatus> all =
-        Stream.concat(
-            seen.answering(),
-            seen.readReplicas().stream().flatMap(it -> it.node().asOptional().stream()));
     Optional<Action.Hold> lacking =
-        desired.standby()
-            ? noAccess(seen).or(() -> tooOld(seen, all)).or(() -> EtcdMove.refusal(seen))
-            : Optional.empty();
+        desired.standby() ? noAccess(seen).or(() -> EtcdMove.refusal(seen)) : Optional.empty();
     return lacking.or(() ->
         needed(desired, seen).stream().flatMap(call -> failure(seen, call).stream()).findFirst());
   }
@@ -174,15 +161,15 @@ public final class StandbyTransition {
     var calls = new ArrayList<Action.StandbyCall>();
     members(seen, leader)
         .filter(node -> mayLead(desired, leader, node))
-        .filter(node -> canFollow(seen, node) && !hasAccess(seen, node))
+        .filter(node -> !hasAccess(seen, node))
         .map(node -> new Action.SetPrimaryAccess(addressee(seen, leader, node), access(seen)))
         .forEach(calls::add);
+    // A new cluster has not raised its level yet, and a fenced one never does.
+    FeatureLevel needed =
+        EtcdMove.isAsked(seen) ? FeatureLevel.ETCD_PRIMARY : FeatureLevel.STANDBY_CLUSTERS;
     boolean possible =
         hasAccess(seen, leader)
-            && leader
-                .featureLevel()
-                .filter(it -> neededLevel(seen).isActiveAt(it.present()))
-                .isPresent();
+            && leader.featureLevel().filter(it -> needed.isActiveAt(it.present())).isPresent();
     if (possible && !status(leader).role().equals(StandbyStatus.STANDBY)) {
       calls.add(follow(seen, leader));
     }
@@ -260,35 +247,6 @@ public final class StandbyTransition {
             instanceof LookupResult.Unreachable<PrimaryAccess>(String why)
         ? Optional.of(Action.Hold.atRest(HoldReason.ACCESS_UNUSABLE, why))
         : Optional.empty();
-  }
-
-  /**
-   * Waits if a node's release cannot follow this kind of primary. The message names no member, so
-   * that it stays the same while the members are upgraded one by one.
-   */
-  private static Optional<Action.Hold> tooOld(Observation seen, Stream<NodeStatus> nodes) {
-    return nodes.allMatch(node -> canFollow(seen, node))
-        ? Optional.empty()
-        : Optional.of(
-            Action.Hold.atRest(
-                HoldReason.UPGRADE_NEEDED,
-                ("a member runs a release that does not support %s: set spec.image"
-                        + " to a release with feature level %d or higher")
-                    .formatted(feature(seen), neededLevel(seen).number())));
-  }
-
-  private static FeatureLevel neededLevel(Observation seen) {
-    return EtcdMove.isAsked(seen) ? FeatureLevel.ETCD_PRIMARY : FeatureLevel.STANDBY_CLUSTERS;
-  }
-
-  private static String feature(Observation seen) {
-    return EtcdMove.isAsked(seen) ? "following an etcd" : "standby clusters";
-  }
-
-  private static boolean canFollow(Observation seen, NodeStatus node) {
-    return node.featureLevel()
-        .filter(level -> neededLevel(seen).isActiveAt(level.highest()))
-        .isPresent();
   }
 
   private static boolean isPostponed(Observation seen, Action.StandbyCall call) {

@@ -9,10 +9,6 @@ public enum AuthReason implements Reason {
       "The operator ensures that authentication is on, and that root has the Secret's password."
           + " It repeats this with each new leader.",
       ReportedIn.EVENTS),
-  AUTH_SUPPORT_CHECKED(
-      "AuthSupportChecked",
-      "The operator recorded whether the members' image can enforce `spec.auth`.",
-      ReportedIn.EVENTS),
   WAITING_FOR_AUTH(
       "WaitingForAuth",
       "Root does not have the password of its Secret yet. The operator keeps trying.",

@@ -171,9 +171,14 @@ public enum HealthReason implements Reason {
       "The cluster accepts no new data, because the volume or the memory for data is full."
           + " Delete keys, or [add room](../operate/production.md).",
       ReportedIn.DEGRADED),
+  UPGRADE_NEEDED(
+      "UpgradeNeeded",
+      "A member runs a release before 0.6.0, so the operator changes nothing but the image. Set `spec.image` to 0.6.0, and wait until the cluster is ready.",
+      ReportedIn.DEGRADED,
+      ReportedIn.UP_TO_DATE),
   FIELD_IGNORED(
       "FieldIgnored",
-      "A field has no effect: the members' release does not know it, the operator lacks the rights for it, or another writer keeps reverting it. The message says which.",
+      "A field has no effect: the operator lacks the rights for it, or another writer keeps reverting it. The message says which.",
       ReportedIn.UP_TO_DATE),
   LIMITS_TOO_LOW(
       "LimitsTooLow",

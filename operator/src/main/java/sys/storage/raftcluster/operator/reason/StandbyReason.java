@@ -32,12 +32,6 @@ public enum StandbyReason implements Reason {
           + " is invalid. The message says which. Members keep any access that they already have.",
       ReportedIn.REPLICATING,
       ReportedIn.DEGRADED),
-  UPGRADE_NEEDED(
-      "UpgradeNeeded",
-      "A member runs a release that cannot follow this kind of primary. Set `spec.image` to a newer"
-          + " release. A running cluster accepts writes until the upgrade is complete.",
-      ReportedIn.REPLICATING,
-      ReportedIn.DEGRADED),
   STANDBY_CALL_FAILS(
       "StandbyCallFails",
       "A member rejects the access or the change of role, or repeatedly fails to answer the"

@@ -19,9 +19,6 @@ public enum UserReason implements Reason {
   WAITING_FOR_MEMBER_FILES(
       "WaitingForMemberFiles",
       "Some members have not loaded the settings for client certificates yet, which takes up to two minutes."),
-  UPGRADE_NEEDED(
-      "UpgradeNeeded",
-      "Some members run release 0.4.0 or earlier. Update `spec.image` of the RaftCluster."),
   CERTIFICATES_OFF(
       "CertificatesOff",
       "`login: certificate` needs `spec.tls.clientCertificates` of the RaftCluster."),

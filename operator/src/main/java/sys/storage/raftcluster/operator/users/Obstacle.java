@@ -26,7 +26,7 @@ final class Obstacle extends Exception {
           new SpecState.Blocked(reason, text, Duration.ofSeconds(30), false);
       case NO_CLUSTER, CERTIFICATES_OFF, PASSWORD_UNUSABLE ->
           new SpecState.Blocked(reason, text, Duration.ofMinutes(2), false);
-      case UPGRADE_NEEDED, WAITING_FOR_MEMBER_FILES ->
+      case WAITING_FOR_MEMBER_FILES ->
           new SpecState.Blocked(reason, text, Duration.ofMinutes(10), false);
       default -> new SpecState.UnderWay(reason, text);
     };

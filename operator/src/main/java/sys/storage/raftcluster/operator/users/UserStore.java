@@ -11,7 +11,6 @@ import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.admin.UsersApi;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.client.settings.QuotaSizes;
 import sys.storage.raftcluster.api.PrefixSpec;
 import sys.storage.raftcluster.api.Protection;
@@ -43,10 +42,7 @@ record UserStore(RaftCluster cluster, Observation seen, AdminClients nodes, Oper
                         ownerPrefix(leader) + user.getMetadata().getUid(),
                         password,
                         user.getSpec().prefixes().stream().map(UserStore::prefix).toList(),
-                        leader
-                            .featureLevel()
-                            .filter(it -> FeatureLevel.HOLDERS.isActiveAt(it.highest()))
-                            .map(_ -> true))));
+                        Optional.of(true))));
     if (Protection.of(cluster).auth().asked() && !declared.authEnabled()) {
       throw waiting("it has not enabled authentication yet");
     }
@@ -143,10 +139,6 @@ record UserStore(RaftCluster cluster, Observation seen, AdminClients nodes, Oper
           throw switch (problem.type()) {
             case Problem.FORBIDDEN, Problem.BAD_REQUEST, Problem.TOO_LARGE ->
                 new Obstacle(UserReason.USER_REFUSED, problem.detail());
-            case Problem.NOT_FOUND ->
-                new Obstacle(
-                    UserReason.UPGRADE_NEEDED,
-                    "RaftUsers need members that are newer than 0.4.0: update spec.image of the RaftCluster");
             default -> waiting(problem.detail());
           };
     };

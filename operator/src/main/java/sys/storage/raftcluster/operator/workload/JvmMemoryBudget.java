@@ -14,9 +14,8 @@ import java.util.regex.Pattern;
 import sys.storage.raft.client.settings.MemorySplit;
 
 /**
- * Passes the {@link MemorySplit} of the spec's memory limit to a container. Images up to 0.3.0 need
- * that, and later members notice by it if their real limit is lower. Without a limit, the pod sets
- * no variables.
+ * Passes the {@link MemorySplit} of the spec's memory limit to a container. Members notice by it if
+ * their real limit is lower. Without a limit, the pod sets no variables.
  */
 final class JvmMemoryBudget {
 
@@ -24,8 +23,8 @@ final class JvmMemoryBudget {
   static final String DATA = "RAFT_DIRECT_MEMORY";
 
   /**
-   * The variable that passes the memory sizes to an image that starts {@code java} directly. It is
-   * needed for images up to 0.4.0, and saves later ones a second start of the JVM.
+   * The variable that passes the memory sizes to an image that starts {@code java} directly. It
+   * saves a second start of the JVM.
    */
   static final String JVM = "JDK_JAVA_OPTIONS";
 

@@ -123,11 +123,9 @@ final class PodTemplates {
         .withName(Names.CONTAINER)
         .withImage(spec.image())
         .withImagePullPolicy(PullPolicy.of(spec.image()))
-        // An earlier release exits on this flag. It would ignore a variable, and serve all clients.
-        .withArgs(
-            Protection.of(cluster).auth().asked() && !AuthSupport.isLacking(cluster)
-                ? List.of(REQUIRE_AUTH)
-                : List.of())
+        // An image before 0.4.0 exits on this flag. It would ignore a variable, and serve all
+        // clients.
+        .withArgs(Protection.of(cluster).auth().asked() ? List.of(REQUIRE_AUTH) : List.of())
         .withPorts(ports(spec))
         .withEnv(environment(cluster, names))
         .withResources(spec.resources())

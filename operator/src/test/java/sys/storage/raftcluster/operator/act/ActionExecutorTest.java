@@ -90,9 +90,7 @@ class ActionExecutorTest {
   /** Nodes refuse an operator whose epoch is older; it may go above the one that they know. */
   @Test
   void theOperatorGoesAboveTheEpochThatANodeNames() {
-    var old = "operator epoch 1 is older than 7, which acts now";
     assertThat(raisedAbove(stale("another operator acts", Optional.of(9L)))).isEqualTo(9);
-    assertThat(raisedAbove(stale(old, Optional.empty()))).as("an earlier release").isEqualTo(7);
   }
 
   private static Problem stale(String detail, Optional<Long> epoch) {

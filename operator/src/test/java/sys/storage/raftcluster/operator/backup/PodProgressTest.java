@@ -58,18 +58,6 @@ class PodProgressTest {
   }
 
   @Test
-  void anImageWithoutBackupsIsNamed() {
-    assertThat(
-            PodProgress.of(pod("Running", failedOnce("Unmatched argument at index 0: 'backup'"))))
-        .isEqualTo(
-            new PodProgress.Trying(
-                Optional.of(
-                    "image node:1 is from an earlier release that does not support this"
-                        + " operation: set a newer image in the RaftCluster"),
-                1));
-  }
-
-  @Test
   void aSecretThatIsMissingIsToldInTheWordsOfKubernetes() {
     var container =
         new ContainerStatusBuilder()

@@ -138,15 +138,6 @@ class BackupObstaclesTest {
   }
 
   @Test
-  void membersOfAnEarlierReleaseAreJudgedByTheContainer() {
-    world.featureLevel = 9;
-    world.steps(1);
-    assertThat(world.condition("LogArchived")).startsWith("False Starting");
-    world.step(Duration.ofMinutes(1));
-    assertAllTrue();
-  }
-
-  @Test
   void aHealthyClusterCausesNoWrite() {
     long before = world.store.api.store().revision();
     world.steps(20);

@@ -159,22 +159,6 @@ class SafeUpdateTest {
     assertThat(story.condition("UpToDate")).contains("MemoryTooSmall");
   }
 
-  /** The model's members report no authentication, like those of an earlier release. */
-  @Test
-  void anImageThatIsTooOldForAuthGetsNoUnknownFlag(@TempDir Path volumes) throws Exception {
-    UpdateStory story = story(volumes, 3);
-    story.apply("auth: {rootPasswordSecret: {name: root}}", "readReplicas: 1");
-    story.passes(8);
-    story.evict("demo-1");
-    story.passes(8);
-    assertThat(story.arguments()).hasSize(4).noneMatch(it -> it.contains("--require-auth"));
-    assertThat(story.condition("Degraded")).startsWith("True");
-    assertThat(story.condition("UpToDate")).startsWith("False AuthRefused");
-
-    story.apply("image: local/raft-node:next");
-    story.until(() -> story.arguments().stream().anyMatch(it -> it.contains("--require-auth")));
-  }
-
   @Test
   void aMoveOfStorageWaitsWhileTheMemoryIsRefused(@TempDir Path volumes) throws Exception {
     UpdateStory story = story(volumes, 3);

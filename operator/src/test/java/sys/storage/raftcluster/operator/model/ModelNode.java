@@ -118,6 +118,10 @@ final class ModelNode implements AdminApi, StandbyApi {
             world.standby.status(disk),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     return world.storage.dataBytes.map(status::withStateBytes).orElse(status);
   }

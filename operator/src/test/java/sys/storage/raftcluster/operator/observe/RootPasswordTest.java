@@ -77,15 +77,15 @@ class RootPasswordTest {
     Instant now = Instant.EPOCH;
     for (int i = 0; i < 3; i++) {
       tracker.saw("uid", read("x"), Optional.empty());
-      assertThat(tracker.last(cluster, List.of(), now).orElseThrow().failure()).isEmpty();
+      assertThat(tracker.last(cluster, now).orElseThrow().failure()).isEmpty();
       tracker.failed("uid", "no", now);
     }
-    assertThat(tracker.last(cluster, List.of(), now).orElseThrow().postponed()).isTrue();
-    ObservedAuth later = tracker.last(cluster, List.of(), now.plusSeconds(10)).orElseThrow();
+    assertThat(tracker.last(cluster, now).orElseThrow().postponed()).isTrue();
+    ObservedAuth later = tracker.last(cluster, now.plusSeconds(10)).orElseThrow();
     assertThat(later.postponed()).isFalse();
     assertThat(later.failure()).contains("no");
 
     tracker.saw("uid", read("y"), Optional.empty());
-    assertThat(tracker.last(cluster, List.of(), now).orElseThrow().failure()).isEmpty();
+    assertThat(tracker.last(cluster, now).orElseThrow().failure()).isEmpty();
   }
 }

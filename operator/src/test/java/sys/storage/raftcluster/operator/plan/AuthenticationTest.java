@@ -3,7 +3,6 @@ package sys.storage.raftcluster.operator.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -21,17 +20,13 @@ import sys.storage.raftcluster.operator.report.StatusReport;
 
 class AuthenticationTest {
   private static final RootPassword PASSWORD = new RootPassword("secret", "v2");
-  private static final Optional<NodeStatus.Auth> EARLIER_RELEASE = Optional.empty();
   private static final Optional<NodeStatus.Auth> OPEN =
       Optional.of(new NodeStatus.Auth(false, false, Optional.empty()));
   private static final Optional<NodeStatus.Auth> CLOSED =
       Optional.of(new NodeStatus.Auth(true, false, Optional.empty()));
 
   private LookupResult<RootPassword> password = new LookupResult.Value<>(PASSWORD);
-  private Set<String> podsOfImage = Set.of();
-  private boolean recordedAsTooOld;
   private Optional<String> failure = Optional.empty();
-  private Optional<NodeStatus.Auth> followers = EARLIER_RELEASE;
 
   private static Optional<NodeStatus.Auth> enabled(String version) {
     return Optional.of(new NodeStatus.Auth(true, true, Optional.of(version)));
@@ -45,10 +40,8 @@ class AuthenticationTest {
   private Observation observe(Observation seen, Optional<NodeStatus.Auth> leader) {
     ObservedWorkload it = seen.workload();
     var nodes = new TreeMap<>(seen.nodes());
-    nodes.replaceAll((ordinal, node) -> with(node, ordinal == 0 ? leader : followers));
-    var auth =
-        new ObservedAuth(
-            password, podsOfImage, failure.isPresent(), failure, "image", recordedAsTooOld);
+    nodes.replaceAll((ordinal, node) -> with(node, ordinal == 0 ? leader : Optional.empty()));
+    var auth = new ObservedAuth(password, failure.isPresent(), failure);
     var workload =
         new ObservedWorkload(
             it.replicas(),
@@ -124,33 +117,6 @@ class AuthenticationTest {
     failure = Optional.of("it says no");
     assertHolds(plan(new Scene(), enabled("v1")), HoldReason.AUTH_REFUSED);
     assertThat(plan(new Scene().outdated(1), enabled("v1"))).isInstanceOf(Action.DeletePod.class);
-  }
-
-  @Test
-  void anImageCountsAsTooOldUntilItsTagNamesALaterRelease() {
-    podsOfImage = Set.of("demo-1");
-    assertThat(plan(new Scene(), EARLIER_RELEASE))
-        .isInstanceOfSatisfying(
-            Action.Annotate.class, it -> assertThat(it.value()).contains("image"));
-    recordedAsTooOld = true;
-    followers = OPEN;
-    assertThat(plan(new Scene(), OPEN))
-        .isInstanceOfSatisfying(Action.Annotate.class, it -> assertThat(it.value()).isEmpty());
-  }
-
-  @Test
-  void noMemberRestartsWithAnImageThatIsTooOld() {
-    recordedAsTooOld = true;
-    podsOfImage = Set.of("demo-1");
-    assertHolds(plan(new Scene().outdated(1), EARLIER_RELEASE), HoldReason.AUTH_REFUSED);
-  }
-
-  @Test
-  void theFirstUpgradedMemberTakesOverFromAnEarlierRelease() {
-    Scene scene = new Scene().outdated(1);
-    assertThat(plan(scene, EARLIER_RELEASE)).isInstanceOf(Action.DeletePod.class);
-    followers = CLOSED;
-    assertThat(plan(scene, EARLIER_RELEASE)).isInstanceOf(Action.TransferLeader.class);
   }
 
   @Test

@@ -99,15 +99,13 @@ class FormerMembersTest {
   }
 
   @Test
-  void aFormerMemberIsFencedOnceIfItsReleaseSupportsThat() {
-    Scene scene = recovered().formerDisks(0, 2).servedBy(1);
-
-    holds(scene.ofLevel(2, NodeStatus.ACTIVE, 10), HoldReason.FOREIGN_DATA);
-    assertThat(scene.ofLevel(2, NodeStatus.ACTIVE, 11).plan())
+  void aFormerMemberIsFencedOnce() {
+    Scene scene = recovered().formerDisks(0, 2).servedBy(1).ofLevel(0, NodeStatus.FENCED, 14);
+    assertThat(scene.ofLevel(2, NodeStatus.ACTIVE, 14).plan())
         .isEqualTo(
             new Action.Fence(
                 new Action.Addressee("demo-2", "10.0.0.2", CLUSTER, 10), member(2), NEW));
-    holds(scene.ofLevel(2, NodeStatus.FENCED, 11), HoldReason.FOREIGN_DATA);
+    holds(scene.ofLevel(2, NodeStatus.FENCED, 14), HoldReason.FOREIGN_DATA);
   }
 
   @Test

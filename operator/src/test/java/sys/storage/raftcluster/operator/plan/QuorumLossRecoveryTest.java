@@ -10,6 +10,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raftcluster.api.Annotations;
 import sys.storage.raftcluster.api.SafetyMode;
 
@@ -94,11 +96,11 @@ class QuorumLossRecoveryTest {
 
   @Test
   void theFormerClaimsAreGivenUpOnlyIfTheirVolumesStay() {
-    holds(recovered().forces(BOUND), HoldReason.FOREIGN_DATA);
-    assertThat(new PlacedScene(recovered().forces(BOUND), 1, 2, 3).plan())
+    holds(fenced().forces(BOUND), HoldReason.FOREIGN_DATA);
+    assertThat(new PlacedScene(fenced().forces(BOUND), 1, 2, 3).plan())
         .isInstanceOfSatisfying(
             Action.ReleaseVolume.class, it -> assertThat(it.volume()).isEqualTo("volume-0"));
-    assertThat(recovered().forces(BOUND).claimDeletedUnderPod(0).plan())
+    assertThat(fenced().forces(BOUND).claimDeletedUnderPod(0).plan())
         .isInstanceOfSatisfying(
             Action.DeletePod.class, it -> assertThat(it.uid()).isEqualTo("pod-uid-0"));
     holds(oneIsLeft().recordedAs(NEW).wentOnAlone(1, NEW).forces(BOUND), HoldReason.NO_LEADER);
@@ -199,7 +201,7 @@ class QuorumLossRecoveryTest {
 
   @Test
   void thePodOfARetainedClaimIsDeletedOnceTheUserHasDeletedTheClaim() {
-    assertThat(recovered().retainsStorage().forces(BOUND).claimDeletedUnderPod(2).plan())
+    assertThat(fenced().retainsStorage().forces(BOUND).claimDeletedUnderPod(2).plan())
         .isInstanceOfSatisfying(
             Action.DeletePod.class, it -> assertThat(it.uid()).isEqualTo("pod-uid-2"));
   }
@@ -222,5 +224,11 @@ class QuorumLossRecoveryTest {
     assertThat(NEW)
         .isNotEqualTo(RecoveryRequest.newClusterId(CLUSTER, member(2).incarnation()))
         .isNotEqualTo(RecoveryRequest.newClusterId(new UUID(43, 0), member(1).incarnation()));
+  }
+
+  private static Scene fenced() {
+    return recovered()
+        .ofLevel(0, NodeStatus.FENCED, FeatureLevel.HIGHEST)
+        .ofLevel(2, NodeStatus.FENCED, FeatureLevel.HIGHEST);
   }
 }

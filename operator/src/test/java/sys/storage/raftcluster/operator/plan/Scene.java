@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -77,6 +78,8 @@ final class Scene extends Wishes {
   private Optional<Instant> lastStart = Optional.empty();
   private ReconfigStep shown = ReconfigStep.NONE;
 
+  private final Set<String> ofSpecImage = new HashSet<>();
+
   @Override
   Scene itself() {
     return this;
@@ -137,6 +140,11 @@ final class Scene extends Wishes {
 
   Scene sends(TransferStatus transfer) {
     transfers.add(transfer);
+    return this;
+  }
+
+  Scene runsSpecImage(int ordinal) {
+    ofSpecImage.add(Wishes.NAMES.pod(ordinal));
     return this;
   }
 
@@ -467,7 +475,8 @@ final class Scene extends Wishes {
             AdminSecrets.NONE,
             ObservedTls.PLAIN,
             ObservedPrimary.NONE,
-            new ObservedRollout(false, Map.of(), Optional.empty(), misrouted, Set.of()),
+            new ObservedRollout(
+                false, Map.of(), Optional.empty(), misrouted, Set.of(), ofSpecImage),
             Optional.empty()),
         pods,
         claims,

@@ -96,12 +96,6 @@ class StandbyReportTest {
   }
 
   @Test
-  void anOlderReleaseIsReported() {
-    assertThat(condition("Replicating", new StandbyScene().level(6, 6)))
-        .startsWith("False UpgradeNeeded");
-  }
-
-  @Test
   void aDelayBelowOneSecondCountsAsNone() {
     assertThat(report(following(999)).standby())
         .isEqualTo(new StandbyState("standby", 2, 0, 0, now.toString(), 0));

@@ -22,7 +22,7 @@ final class StandbyScene {
   private final Map<String, String> stored = new HashMap<>();
   private final Map<String, ObservedPrimary.Failure> failing = new HashMap<>();
   private LookupResult<PrimaryAccess> access = new LookupResult.Value<>(ACCESS);
-  private NodeStatus.FeatureLevel level = new NodeStatus.FeatureLevel(7, 7);
+  private NodeStatus.FeatureLevel level = new NodeStatus.FeatureLevel(14, 14);
   private boolean asked = true;
   private String role = StandbyStatus.PRIMARY;
   private long roleVersion;
@@ -47,7 +47,7 @@ final class StandbyScene {
 
   StandbyScene ofEtcd() {
     access = new LookupResult.Value<>(ACCESS.toEtcd());
-    return level(12, 12);
+    return this;
   }
 
   StandbyScene atRevision(long other) {
@@ -194,6 +194,10 @@ final class StandbyScene {
                 it.full(),
                 it.tls(),
                 it.copy(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

@@ -91,13 +91,7 @@ class StandbyTransitionTest {
 
   @Test
   void followWaitsForTheFeatureLevel() {
-    holds(new StandbyScene().allStore().level(6, 7), HoldReason.WAITING_FOR_PRIMARY);
-  }
-
-  @Test
-  void anOlderReleaseDoesNotBlockItsUpgrade() {
-    assertThat(new StandbyScene(new Scene().outdated(2)).level(6, 6).plan())
-        .isInstanceOf(Action.DeletePod.class);
+    holds(new StandbyScene().allStore().level(6, 14), HoldReason.WAITING_FOR_PRIMARY);
   }
 
   @Test
@@ -142,17 +136,6 @@ class StandbyTransitionTest {
   @Test
   void aNewStandbyWaitsWhileItsFirstMemberRejectsTheAccess() {
     holds(notBootstrapped().fails("demo-0", true), HoldReason.STANDBY_CALL_FAILS);
-  }
-
-  @Test
-  void aNewStandbyOfAnOlderReleaseWaitsForAnUpgrade() {
-    holds(notBootstrapped().level(0, 6), HoldReason.UPGRADE_NEEDED);
-  }
-
-  @Test
-  void theFirstMemberOfAnOlderReleaseIsRestartedWithTheNewImage() {
-    assertThat(new StandbyScene(new Scene().notBootstrapped().outdated(0)).level(0, 6).plan())
-        .isInstanceOf(Action.DeletePod.class);
   }
 
   @Test
@@ -206,13 +189,8 @@ class StandbyTransitionTest {
   @Test
   void anEmptyClusterFollowsEtcdFromFeatureLevel12On() {
     StandbyScene scene = new StandbyScene().ofEtcd().allStore();
-    holds(scene.level(11, 12), HoldReason.WAITING_FOR_PRIMARY);
-    assertThat(scene.level(12, 12).plan()).isEqualTo(new Action.Follow(LEADER, 0));
-  }
-
-  @Test
-  void aReleaseThatCannotFollowEtcdIsNotBootstrapped() {
-    holds(notBootstrapped().ofEtcd().level(0, 11), HoldReason.UPGRADE_NEEDED);
+    holds(scene.level(11, 14), HoldReason.WAITING_FOR_PRIMARY);
+    assertThat(scene.level(12, 14).plan()).isEqualTo(new Action.Follow(LEADER, 0));
   }
 
   @Test

@@ -163,12 +163,7 @@ class WaitReportTest {
       throws ReflectiveOperationException {
     var auth =
         new ObservedAuth(
-            new LookupResult.Value<>(new RootPassword("secret", "v2")),
-            Set.of(),
-            false,
-            Optional.empty(),
-            "image",
-            false);
+            new LookupResult.Value<>(new RootPassword("secret", "v2")), false, Optional.empty());
     Observation seen =
         settled(
             Map.of("auth", Optional.of(auth)),
@@ -298,19 +293,6 @@ class WaitReportTest {
     report(new Scene().outdated(1), cut, cut);
     assertThat(List.of(condition("Stalled"), condition("Degraded")))
         .allMatch(it -> it.startsWith("True NoLeader"));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "historyRetention, 1h",
-    "maxTxnOps, 500",
-    "metricsPort, 2381",
-    "watchProgressNotifyInterval, 5s"
-  })
-  void aFieldThatTheMembersDoNotKnowIsNotInEffect(String field, String value) {
-    cluster.setSpec(Specs.edited(Specs.replicas(3), Map.of(field, value)));
-    report(new Scene(), new Scene(), new Scene());
-    assertThat(condition("Stalled")).startsWith("True FieldIgnored").contains("spec." + field);
   }
 
   @ParameterizedTest

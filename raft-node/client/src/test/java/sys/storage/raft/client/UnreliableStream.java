@@ -54,7 +54,7 @@ public final class UnreliableStream {
 
   /** A stream of a node that takes reads. */
   public static Reaction streamWithReads(Script script) {
-    return stream("Sec-WebSocket-Protocol: " + StreamCodec.WITH_READS + "\r\n", script);
+    return stream("Sec-WebSocket-Protocol: " + StreamCodec.REDIRECTING + "\r\n", script);
   }
 
   /** A stream of a member that forwards operations to the leader. */

@@ -60,7 +60,6 @@ public sealed interface Refusal {
   record StaleOperator(long epoch, long currentEpoch) implements Refusal {
     @Override
     public String text() {
-      // Operators of earlier releases read the current epoch from "is older than N".
       return "operator epoch %d is older than %d, which acts now".formatted(epoch, currentEpoch);
     }
   }

@@ -66,7 +66,7 @@ record StoredArchive(BackupStoreOptions place, String name, TimeText times) impl
         if (found == Recognition.OWN_HISTORY) {
           return new StoredArchive(place, newest.name(), times);
         }
-        if (namesBackup() || (found == Recognition.UNSUPPORTED && writers.size() == 1)) {
+        if (namesBackup()) {
           warnings.accept("Warning: %s. It may be that of a copy.".formatted(doubt(found)));
           return this;
         }
@@ -83,8 +83,6 @@ record StoredArchive(BackupStoreOptions place, String name, TimeText times) impl
     return switch (found) {
       case OTHER_HISTORY ->
           "the archive %s ends with writes that the running cluster does not have".formatted(name);
-      case UNSUPPORTED ->
-          "a member of release 0.5.0 cannot confirm that %s is its archive".formatted(name);
       default ->
           "the archive %s ends too long ago for the running cluster to confirm it".formatted(name);
     };

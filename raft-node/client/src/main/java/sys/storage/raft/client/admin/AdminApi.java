@@ -43,13 +43,8 @@ public interface AdminApi {
    */
   Answer<AdminResult.NewCluster> forceNewCluster(AdminRequest.ForceNewCluster request);
 
-  /**
-   * Makes a former member refuse all clients and peers, also after restarts. The default
-   * implementation serves classes that were written for earlier releases, and calls no member.
-   */
-  default Answer<AdminResult.Changed> fence(AdminRequest.Fence request) {
-    return new Answer.Unreachable<>(getClass().getName() + " does not implement fence");
-  }
+  /** Makes a former member refuse all clients and peers, also after restarts. */
+  Answer<AdminResult.Changed> fence(AdminRequest.Fence request);
 
   /** Sets the member's list of voters. Refused unless it was started with unsafe-early-vote. */
   Answer<AdminResult.Changed> unsafePeers(AdminRequest.UnsafePeers request);

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import sys.storage.raft.client.Answer;
 
-/** The admin calls behind a RaftUser. Releases up to 0.4.0 answer {@code not-found}. */
+/** The admin calls behind a RaftUser. */
 public interface UsersApi {
   /**
    * Makes a user match a description. The leader refuses with {@code forbidden} if the name or a
@@ -39,13 +39,7 @@ public interface UsersApi {
       boolean authEnabled,
       List<QuotaStatus> quotas,
       Optional<Boolean> hasPassword,
-      Optional<String> refusedQuota) {
-
-    /** Creates the answer of release 0.5.0. */
-    public Declared(boolean alreadyDone, boolean authEnabled, List<QuotaStatus> quotas) {
-      this(alreadyDone, authEnabled, quotas, Optional.empty(), Optional.empty());
-    }
-  }
+      Optional<String> refusedQuota) {}
 
   /** The owner of each declared user, by the user's name. */
   @JsonIgnoreProperties(ignoreUnknown = true)

@@ -238,7 +238,7 @@ final class Attempts {
       Streamed<T> streamed = call.streamed().orElseThrow();
       StreamReply reply = stream.get().ask(streamed.request(), limit);
       long leftNanos = endNanos - System.nanoTime();
-      // Over HTTP, a member also forwards to a leader of an earlier release, or after its removal.
+      // Over HTTP, a member also forwards after its removal.
       return forward && lacksLeader(reply) && leftNanos > SHORTEST_ATTEMPT_NANOS
           ? exchange(node, call, true, Duration.ofNanos(leftNanos))
           : AttemptResult.of(node, reply, streamed);
@@ -255,11 +255,7 @@ final class Attempts {
   /** Returns the stream that can carry the call, or empty if the call must use HTTP. */
   private Optional<StreamClient> streamFor(URI node, Call<?> call, boolean forward, Duration limit)
       throws IOException, InterruptedException {
-    return call.streamed().isEmpty()
-        ? Optional.empty()
-        : streams
-            .to(node, forward, limit)
-            .filter(it -> forward ? it.forwards() : call.changesState() || it.takesReads());
+    return call.streamed().isEmpty() ? Optional.empty() : streams.to(node, forward, limit);
   }
 
   private static boolean lacksLeader(StreamReply reply) {

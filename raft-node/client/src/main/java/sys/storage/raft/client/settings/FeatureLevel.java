@@ -22,45 +22,25 @@ public enum FeatureLevel {
   USERS(4),
   /** The log sets the history limits, and all members accept the same size of values. */
   REPLICATED_SETTINGS(5),
-  /** Every member tells its peers where it runs. */
-  MEMBER_LOCATIONS(5),
   /** The clock decides how many revisions a restored cluster skips. */
   REVISIONS_BY_CLOCK(6),
   /** A cluster can be a standby or have one. */
   STANDBY_CLUSTERS(7),
   /** Reads of a command's own writes and of previous values count toward its size limit. */
   ALL_READS_COUNTED(8),
-  /** Every leader takes commands and read index requests on its peer port. */
-  LEADER_LINK(8),
   /** A range counts only what it returns, and each deleted key counts with a minimum size. */
   RESULTS_COUNTED(9),
   /** The cluster has a secret that backups do not contain. */
   CLUSTER_SECRET(10),
-  /** A primary tells its standbys apart. */
-  KNOWN_STANDBYS(10),
   /** The revocation of a lease deletes as much as a range deletion may. */
   WHOLE_REVOCATIONS(10),
   /** A restored cluster's revisions have fewer than 16 digits. */
   SHORT_REVISIONS(10),
-  /** Members report the progress of the log archive. */
-  ARCHIVE_PROGRESS(10),
-  /** Every leader takes lease renewals, activity requests and request ids on its peer port. */
-  FORWARDED_RENEWALS(10),
-
   /** The etcd API hashes only the keys, at any revision that can be read. */
   HASHES_BY_REVISION(11),
 
   /** Members retain history beyond the replicated limits, and a client may compact it. */
   RETAINED_HISTORY(11),
-  /** Members that have an admin secret prove it on the peer port. */
-  PEER_SECRET(11),
-  /** Every leader takes lease grants and queries on its peer port. */
-  FORWARDED_QUERIES(11),
-  /** The peer port takes compressed frames. Only the receiver needs to support the level. */
-  COMPRESSED_FRAMES(11),
-  /** A member of a replaced cluster can be fenced. Only that member needs to support the level. */
-  FENCED_MEMBERS(11),
-
   /** A standby's primary can be an etcd. */
   ETCD_PRIMARY(12),
   /** Only the member that receives a transaction limits the number of its operations. */
@@ -82,6 +62,16 @@ public enum FeatureLevel {
 
   /** A copy of etcd can record that a person accepts the loss of v2 keys. */
   V2_KEYS_ACCEPTED(15);
+
+  /**
+   * The level of the oldest release that this one works with. A member refuses peers that lack it,
+   * and a leader raises its cluster to it before it takes a command. Lower levels occur only in
+   * stored data.
+   */
+  public static final int LOWEST = 14;
+
+  /** The release that has introduced {@link #LOWEST}. */
+  public static final String OLDEST_RELEASE = "0.6.0";
 
   /** The highest level that this release supports. */
   public static final int HIGHEST =

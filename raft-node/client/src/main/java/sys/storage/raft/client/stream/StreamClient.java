@@ -83,12 +83,11 @@ public final class StreamClient implements AutoCloseable {
   public static StreamClient connect(
       HttpClient http, URI node, Optional<Login> login, Duration limit)
       throws IOException, InterruptedException {
-    return connect(http, node, login, limit, StreamCodec.WITH_READS);
+    return connect(http, node, login, limit, StreamCodec.REDIRECTING);
   }
 
   /**
-   * Opens a stream on which a follower forwards operations to the leader. A member of an earlier
-   * release opens an ordinary stream instead, which {@link #forwards} reveals.
+   * Opens a stream on which a follower forwards operations to the leader.
    *
    * @see #connect(HttpClient, URI, Duration)
    */
@@ -104,9 +103,7 @@ public final class StreamClient implements AutoCloseable {
     var client = new StreamClient();
     URI stream = URI.create("ws" + node.toString().substring("http".length()) + "/stream");
     WebSocket.Builder builder =
-        http.newWebSocketBuilder()
-            .connectTimeout(limit)
-            .subprotocols(StreamCodec.WITHOUT_READS, subprotocol);
+        http.newWebSocketBuilder().connectTimeout(limit).subprotocols(subprotocol);
     login.ifPresent(it -> builder.header("Authorization", it.authorization()));
     CompletableFuture<WebSocket> opening = builder.buildAsync(stream, client.inbox);
     try {
@@ -135,20 +132,6 @@ public final class StreamClient implements AutoCloseable {
   /** Returns how long requests have waited without a frame from the member, or 0 if none waits. */
   public long silentNanos() {
     return waiting.isEmpty() ? 0 : System.nanoTime() - waitingSinceNanos;
-  }
-
-  /** Returns whether the member supports {@link StreamRequest.Read}. */
-  public boolean takesReads() {
-    return speaks(StreamCodec.WITH_READS) || forwards();
-  }
-
-  /** Returns whether a follower forwards this stream's operations to the leader. */
-  public boolean forwards() {
-    return speaks(StreamCodec.FORWARDING);
-  }
-
-  private boolean speaks(String subprotocol) {
-    return socket.filter(it -> it.getSubprotocol().equals(subprotocol)).isPresent();
   }
 
   /**

@@ -25,19 +25,14 @@ import sys.storage.raft.client.Consistency;
  *
  * <p>A reply consists of the ID (8), the status (1, see {@link StreamReply.Status}), the revision
  * (8), the index (8), the payload length (4) and the payload.
- *
- * <p>Members of earlier releases do not support the read operation, and close the stream when they
- * receive one. A member that supports it accepts the subprotocol {@link #WITH_READS}.
  */
 public final class StreamCodec {
 
-  /** The client offers this subprotocol first, because earlier releases accept the first offer. */
-  public static final String WITHOUT_READS = "raft-kv.1";
-
-  public static final String WITH_READS = "raft-kv.2";
+  /** The subprotocol of a stream on which a follower refuses what only the leader can do. */
+  public static final String REDIRECTING = "raft-kv.2";
 
   /**
-   * Like {@link #WITH_READS}, but a follower forwards operations to the leader. The follower still
+   * Like {@link #REDIRECTING}, but a follower forwards operations to the leader. The follower still
    * refuses them while it has no connection to a leader.
    */
   public static final String FORWARDING = "raft-kv.2-forwarding";

@@ -37,7 +37,7 @@ public sealed interface StreamRequest {
 
   /**
    * A get whose reply also contains the key's create revision and version; see {@link
-   * StreamRecord}. Send it only to members that {@linkplain StreamClient#takesReads support} it.
+   * StreamRecord}.
    */
   record Read(long id, Consistency consistency, byte[] key) implements StreamRequest {}
 }

@@ -146,14 +146,6 @@ class KvClientStreamTest {
   }
 
   @Test
-  void aReadGoesByHttpToANodeThatTakesNoneByItsStream() {
-    node.thenStream(stream(echo())).then(problem(404, "not-found", ""));
-
-    assertThat(get(Consistency.LINEARIZABLE)).isEqualTo(new Outcome.Done<>(Optional.empty()));
-    assertThat(node.requests()).hasSize(1);
-  }
-
-  @Test
   void aReplyToAReadThatIsNoneIsNotTaken() {
     node.thenStream(streamWithReads(value(new byte[3])));
 

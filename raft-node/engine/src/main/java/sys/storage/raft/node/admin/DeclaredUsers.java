@@ -12,7 +12,6 @@ import java.util.function.BiConsumer;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.UsersApi;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.DeclareUserRequest;
 import sys.storage.raft.etcd.api.Permission;
 import sys.storage.raft.etcd.api.RemoveUserRequest;
@@ -50,11 +49,6 @@ public final class DeclaredUsers {
 
   /** Blocks until the user matches. The caller must have confirmed that the state is current. */
   public UsersApi.Declared declare(AdminRequest.DeclareUser wanted) {
-    if (!FeatureLevel.TENANTS.isActiveAt(state.featureLevel())) {
-      throw ProblemException.conflict(
-          Problem.NOT_YET,
-          "the cluster's feature level has no declared users yet: upgrade all members");
-    }
     Tenants before = tenants();
     var refusals = new ArrayList<String>();
     DeclareUserRequest whole = withoutPassword(wanted);

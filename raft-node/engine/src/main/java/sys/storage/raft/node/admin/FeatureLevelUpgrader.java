@@ -23,7 +23,7 @@ import sys.storage.raft.node.state.settings.ReplicatedSettings;
  * Raises the cluster's feature level, so that a rolling update to a new release completes
  * automatically. The leader raises the level when every member, including learners, reports in its
  * status that it supports the new level. The level is not raised while any member fails to answer,
- * because that member may run an older release.
+ * because that member may run the previous release. {@link FeatureLevel#LOWEST} needs no consent.
  *
  * <p>The leader also writes its own history limits to the log. All members apply these limits. It
  * also gives the cluster its {@link ClusterSecret}.
@@ -37,9 +37,6 @@ public final class FeatureLevelUpgrader implements AutoCloseable {
    * therefore reaches the highest level quickly.
    */
   private static final int HASTE = 5;
-
-  /** The level assumed for a release that reports no feature level in its status. */
-  private static final int FIRST = 1;
 
   private final RaftNode node;
   private final ReadableState state;
@@ -112,7 +109,7 @@ public final class FeatureLevelUpgrader implements AutoCloseable {
     }
     // A standby takes the level and the limits from the log of its primary, but not the secret.
     if (!state.lineage().standing().acceptsWrites()) {
-      if (!state.secret().exists() && areSupported(FeatureLevel.CLUSTER_SECRET.number())) {
+      if (!state.secret().exists()) {
         propose(member, FeatureLevel.CLUSTER_SECRET.number());
       }
       return;
@@ -123,6 +120,10 @@ public final class FeatureLevelUpgrader implements AutoCloseable {
     }
     if (present == next) {
       keepLimits(member);
+      return;
+    }
+    if (present < FeatureLevel.LOWEST && core.configuration().members().size() > 1) {
+      propose(member, FeatureLevel.LOWEST);
       return;
     }
     for (MemberId peer : core.configuration().members()) {
@@ -139,11 +140,11 @@ public final class FeatureLevelUpgrader implements AutoCloseable {
   }
 
   private void propose(RaftMember member, int level) {
-    boolean needsSecret = FeatureLevel.CLUSTER_SECRET.isActiveAt(level) && !state.secret().exists();
+
     var _ =
         member.changeRules(
             new ReplicatedSettings(level, limits)
-                .with(needsSecret ? ClusterSecret.random() : ClusterSecret.NONE));
+                .with(state.secret().exists() ? ClusterSecret.NONE : ClusterSecret.random()));
   }
 
   /** Whether every member says that it supports a level. Blocks while it asks them. */
@@ -188,7 +189,7 @@ public final class FeatureLevelUpgrader implements AutoCloseable {
       boolean meant =
           status.member().equals(Member.of(peer))
               && status.clusterId().equals(Optional.of(member.clusterId()));
-      return meant ? status.featureLevel().map(NodeStatus.FeatureLevel::highest).orElse(FIRST) : 0;
+      return meant ? status.featureLevel().map(NodeStatus.FeatureLevel::highest).orElse(0) : 0;
     } catch (IOException e) {
       log.debug("no status from {}: {}", peer.name(), e.toString());
       return 0;

@@ -138,6 +138,10 @@ public final class MemberStatusBuilder {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -173,6 +177,10 @@ public final class MemberStatusBuilder {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty())
             .withStateBytes(member.state().memoryBytes())
             .withTransfers(core.peers().stream().flatMap(it -> transfer(it).stream()).toList())
@@ -203,6 +211,10 @@ public final class MemberStatusBuilder {
             Optional.of(new NodeStatus.FeatureLevel(0, FeatureLevel.HIGHEST)),
             Optional.empty(),
             tls.get(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),

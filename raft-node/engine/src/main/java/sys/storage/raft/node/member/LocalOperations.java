@@ -17,12 +17,6 @@ public interface LocalOperations {
   /** Waits until a linearizable read of a client may be answered from the state. */
   CompletableFuture<ReadResult> readable(boolean lease, Executor starter);
 
-  /**
-   * Sends the commit index to the other members soon, because a member that has forwarded a command
-   * to this leader cannot respond until it has executed the command itself.
-   */
-  void tellCommitted();
-
   /** Hands leadership to a voter, and completes with whether that has succeeded. */
   CompletableFuture<Boolean> transferLeadership(MemberId target);
 

@@ -331,11 +331,6 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
     return rounds.join(starter);
   }
 
-  @Override
-  public void tellCommitted() {
-    var _ = readRounds.join(Runnable::run);
-  }
-
   private CompletableFuture<Reply> readIndex(boolean lease, Runnable confirmed) {
     return request(id -> new Event.Read(id, lease))
         .thenCompose(reply -> {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
@@ -39,7 +40,6 @@ import sys.storage.raft.node.state.settings.ReplicatedSettings;
 import sys.storage.raft.node.storage.NodeStorage;
 import sys.storage.raft.node.storage.StorageOptions;
 import sys.storage.raft.node.storage.WriteResult;
-import sys.storage.raft.node.store.LeaderAccess;
 import sys.storage.raft.node.store.Store;
 
 /** A store of one voter, which shares nothing with the member's own store except the code. */
@@ -69,7 +69,7 @@ public final class ScratchStore implements AutoCloseable {
     store =
         new Store(
             node,
-            (_, _, _) -> LeaderAccess.Missing.NOT_CONNECTED,
+            (_, _, _) -> Optional.empty(),
             new StoredLeases(state),
             new QueryExecutor(state, account),
             Scheduler.SYSTEM,

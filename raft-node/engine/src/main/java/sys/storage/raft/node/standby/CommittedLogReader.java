@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.ReplicationPosition;
@@ -51,8 +50,7 @@ public final class CommittedLogReader {
     if (!lineage.standing().acceptsWrites()) {
       return Optional.empty();
     }
-    if (!FeatureLevel.KNOWN_STANDBYS.isActiveAt(state.featureLevel())
-        || lineage.epochs().isEmpty()) {
+    if (lineage.epochs().isEmpty()) {
       return lineage.standbyTerm() < term
           ? Optional.of(new StandbyCommand.StandbySeen(newId.get()))
           : Optional.empty();

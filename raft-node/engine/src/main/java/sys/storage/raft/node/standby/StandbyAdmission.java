@@ -1,6 +1,7 @@
 package sys.storage.raft.node.standby;
 
 import java.util.Optional;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.member.Admission;
@@ -18,6 +19,10 @@ public final class StandbyAdmission implements Admission {
       new RetryableRefusal(
           RetryableRefusal.Why.NOT_LEADING,
           "the cluster has just restarted, and checks whether a standby has taken over");
+
+  private static final RetryableRefusal RAISING =
+      new RetryableRefusal(
+          RetryableRefusal.Why.NOT_LEADING, "the cluster is raising its feature level");
 
   private final RaftNode node;
   private final ReadableState state;
@@ -50,6 +55,7 @@ public final class StandbyAdmission implements Admission {
     }
     Lineage lineage = state.lineage();
     return readRefusal()
+        .or(() -> Optional.of(RAISING).filter(_ -> state.featureLevel() < FeatureLevel.LOWEST))
         .or(() ->
             Optional.of(WAITING).filter(_ -> lineage.standbyTerm() > 0 && holdsWrites(lineage)));
   }

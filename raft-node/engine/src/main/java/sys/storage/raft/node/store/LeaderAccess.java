@@ -1,5 +1,6 @@
 package sys.storage.raft.node.store;
 
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -9,29 +10,16 @@ import sys.storage.raft.core.configuration.MemberId;
 public interface LeaderAccess {
 
   /**
-   * Returns the state of the connection to a member, and starts connecting if there is none. A
-   * member of another cluster refuses the connection.
+   * Returns the open connection to a member, or starts connecting if there is none. A member of
+   * another cluster refuses the connection.
    *
    * @param term this member's term. Each term gets a new connection, because the connection to a
    *     former leader may have broken unnoticed
    */
-  Connection to(UUID clusterId, MemberId leader, long term);
-
-  /** An open link, or the reason why there is none. */
-  sealed interface Connection {}
-
-  /** Why there is no link. */
-  enum Missing implements Connection {
-    /** The connection is being opened, or the member is unreachable. */
-    NOT_CONNECTED,
-    /** The member has answered that it takes no requests on its peer port. */
-    UNSUPPORTED
-  }
+  Optional<Link> to(UUID clusterId, MemberId leader, long term);
 
   /** An open connection. */
-  non-sealed interface Link extends Connection {
-    /** The highest feature level that the other member supports; 0 if its release does not say. */
-    int highestLevel();
+  interface Link {
 
     /**
      * Sends a request, and never repeats a command. The other member passes the request to {@link

@@ -37,7 +37,7 @@ final class LeaderActivity {
    */
   void poll(MemberView member) {
     if (member.status().role() != Role.RETIRED
-        && routes.find(member, Route.Need.RENEWAL) instanceof Route.Linked route
+        && routes.find(member) instanceof Route.Linked route
         && clock.nanos() - nextRequestNanos >= 0) {
       nextRequestNanos = clock.nanos() + REPORT_NANOS;
       var _ =

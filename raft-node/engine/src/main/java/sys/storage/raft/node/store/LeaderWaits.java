@@ -2,7 +2,6 @@ package sys.storage.raft.node.store;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.node.member.CommandResult;
@@ -76,11 +75,6 @@ final class LeaderWaits {
   /** Limits the wait for a read index. */
   CompletableFuture<ReadResult> forRead(long term, CompletableFuture<ReadResult> answer) {
     return sweeper.orElse(answer, new LeaderChange(term, 0), UNCONFIRMED);
-  }
-
-  /** Fails a future with a {@link TimeoutException} when the wait for a write would end. */
-  void failLate(long term, CompletableFuture<?> answer, long extraNanos) {
-    sweeper.watch(answer, extraNanos, new LeaderChange(term, GRACE_SWEEPS));
   }
 
   private final class LeaderChange implements TimeoutSweeper.EarlyEnd {

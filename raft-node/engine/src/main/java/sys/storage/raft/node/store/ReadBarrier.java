@@ -85,8 +85,7 @@ final class ReadBarrier {
   private CompletableFuture<ReadResult> round(ForwardedRequest.Kind kind, Runnable letNextBegin) {
     RaftMember member = node.member().orElseThrow();
     CoreStatus status = member.status();
-    if (status.role() == Role.RETIRED
-        || !(routes.find(member, Route.Need.READ) instanceof Route.Linked route)) {
+    if (status.role() == Role.RETIRED || !(routes.find(member) instanceof Route.Linked route)) {
       return CompletableFuture.completedFuture(RouteFinder.UNREACHABLE);
     }
     CompletableFuture<ReadResult> answer =

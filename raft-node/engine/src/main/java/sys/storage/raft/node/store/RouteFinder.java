@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.member.CommandResult;
@@ -26,7 +25,7 @@ final class RouteFinder {
     this.access = access;
   }
 
-  Route find(MemberView member, Route.Need need) {
+  Route find(MemberView member) {
     CoreStatus status = member.status();
     return switch (status.role()) {
       case LEADER -> new Route.Local(status.term());
@@ -34,40 +33,28 @@ final class RouteFinder {
       case FOLLOWER, PRE_CANDIDATE, CANDIDATE ->
           status.leader().isEmpty() || status.leader().get().equals(member.self())
               ? new Route.Unreachable()
-              : to(status.leader().get(), member, status.term(), need);
+              : to(status.leader().get(), member, status.term());
     };
   }
 
-  private Route to(MemberId leader, MemberView member, long term, Route.Need need) {
-    int level = member.featureLevel();
-    return switch (access.to(member.clusterId(), leader, term)) {
-      case LeaderAccess.Link link ->
-          // A leader that has accepted the link supports the link, whatever the cluster's level is.
-          need.level() == FeatureLevel.LEADER_LINK
-                  || need.level().isActiveAt(Math.max(level, link.highestLevel()))
-              ? new Route.Linked(leader, link, term)
-              : new Route.EarlierRelease(List.of(leader));
-      case LeaderAccess.Missing missing ->
-          missing == LeaderAccess.Missing.UNSUPPORTED && !FeatureLevel.LEADER_LINK.isActiveAt(level)
-              ? new Route.EarlierRelease(List.of(leader))
-              : new Route.Unreachable();
-    };
+  private Route to(MemberId leader, MemberView member, long term) {
+    return access
+        .to(member.clusterId(), leader, term)
+        .<Route>map(link -> new Route.Linked(leader, link, term))
+        .orElseGet(Route.Unreachable::new);
   }
 
   /**
    * A removed member still receives requests from the Kubernetes Service for a short time, but no
-   * longer learns who leads. Such a member tries the voters that it last knew, in turn. Its state
-   * is out of date, so any request may need a query.
+   * longer learns who leads. Such a member tries the voters that it last knew, in turn.
    */
   private Route amongFormerVoters(MemberView member, CoreStatus status) {
     var voters = new ArrayList<>(status.configuration().voters());
     voters.remove(member.self());
     Collections.rotate(voters, -1 - refusedLast.map(voters::indexOf).orElse(-1));
-    List<Route> routes =
-        voters.stream().map(voter -> to(voter, member, status.term(), Route.Need.QUERY)).toList();
-    return routes.stream().anyMatch(Route.EarlierRelease.class::isInstance)
-        ? new Route.EarlierRelease(voters)
-        : routes.stream().filter(Route::isOpen).findFirst().orElseGet(Route.Unreachable::new);
+    // Each of them starts connecting.
+    List<Route> routes = voters.stream().map(voter -> to(voter, member, status.term())).toList();
+    return routes.stream().filter(Route::isOpen).findFirst().orElseGet(Route.Unreachable::new);
   }
 
   /** Makes a removed member try the next voter, unless this voter has acted as the leader. */

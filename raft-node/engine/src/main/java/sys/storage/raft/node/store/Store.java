@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.Event;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.lease.Lessor;
@@ -56,6 +57,11 @@ public final class Store implements AutoCloseable {
   private static final double FORWARDED_FILL = 0.9;
 
   private static final long KEEP_LINK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private static final RetryableRefusal LOW_LEVEL =
+      new RetryableRefusal(
+          RetryableRefusal.Why.NOT_LEADING,
+          "the cluster has not reached feature level " + FeatureLevel.LOWEST);
 
   private final RaftNode node;
   private final Scheduler scheduler;
@@ -130,7 +136,7 @@ public final class Store implements AutoCloseable {
   /** Connects in advance, so that the next request need not wait for a handshake. */
   private void keepLink(RaftMember member) {
     if (member.status().role() != Role.RETIRED) {
-      var _ = routes.find(member, Route.Need.COMMAND);
+      var _ = routes.find(member);
     }
   }
 
@@ -150,12 +156,8 @@ public final class Store implements AutoCloseable {
   }
 
   /** Returns how a request can reach the leader now. Starts connecting if there is no link. */
-  public Route route(Route.Need need) {
-    Optional<RaftMember> member = node.member();
-    return member.isEmpty()
-        ? new Route.Unreachable()
-        : routes.find(
-            member.get(), need == Route.Need.READ && isBehind() ? Route.Need.QUERY : need);
+  public Route route() {
+    return node.member().map(routes::find).orElseGet(Route.Unreachable::new);
   }
 
   /**
@@ -185,7 +187,7 @@ public final class Store implements AutoCloseable {
 
   /** Lets the leader log the id of the request that follows. Does nothing on the leader. */
   public void announce(String requestId) {
-    if (route(Route.Need.RENEWAL) instanceof Route.Linked route) {
+    if (route() instanceof Route.Linked route) {
       byte[] id = requestId.getBytes(StandardCharsets.US_ASCII);
       var _ = route.link().ask(ForwardedRequest.Kind.REQUEST_ID, id, Runnable::run);
     }
@@ -225,12 +227,7 @@ public final class Store implements AutoCloseable {
    */
   public CompletableFuture<CommandResult> execute(
       byte[] command, WhenBehind whenBehind, Executor eventLoop) {
-    if (node.member().isEmpty()) {
-      return CompletableFuture.completedFuture(noMember());
-    }
-    Route route =
-        route(leases.grantedBy(command).isPresent() ? Route.Need.GRANT : Route.Need.COMMAND);
-    return execute(route, command, whenBehind, eventLoop, result -> result);
+    return execute(route(), command, whenBehind, eventLoop, result -> result);
   }
 
   /**
@@ -255,6 +252,9 @@ public final class Store implements AutoCloseable {
           waits
               .forWrite(term, asLeader.execute(member, command, leases.grantedBy(command)))
               .thenApply(receive);
+      case Route.Linked _ when member.featureLevel() < FeatureLevel.LOWEST ->
+          // A leader of the previous release does not check that the command fits the level.
+          CompletableFuture.completedFuture(receive.apply(LOW_LEVEL));
       case Route.Linked linked ->
           afterOwnExecution(
               waits
@@ -262,7 +262,7 @@ public final class Store implements AutoCloseable {
                   .thenApply(end -> Received.of(learned(linked, end), receive)),
               command.length,
               whenBehind);
-      case Route.EarlierRelease _, Route.Unreachable _ ->
+      case Route.Unreachable _ ->
           CompletableFuture.completedFuture(receive.apply(RouteFinder.UNREACHABLE));
     };
   }
@@ -313,11 +313,6 @@ public final class Store implements AutoCloseable {
     }
   }
 
-  /** Times out a call to a leader of an earlier release. The leader's own timeout expires first. */
-  public void timeOutForwarded(CompletableFuture<?> call) {
-    waits.failLate(running().status().term(), call, TimeUnit.SECONDS.toNanos(2));
-  }
-
   /**
    * Has the leader reset a lease to its full TTL. The renewals of one pass of the event loop share
    * a frame and a confirmation of the leader.
@@ -326,7 +321,6 @@ public final class Store implements AutoCloseable {
    */
   public CompletableFuture<CommandResult> renew(Caller caller, long id, Executor eventLoop) {
     return askRepeatable(
-        Route.Need.RENEWAL,
         leader -> asLeader.renew(leader, caller, id, eventLoop),
         link ->
             link.ask(
@@ -342,7 +336,6 @@ public final class Store implements AutoCloseable {
    */
   public CompletableFuture<CommandResult> query(byte[] query) {
     return askRepeatable(
-        Route.Need.QUERY,
         leader -> asLeader.query(leader, query, false),
         link -> link.ask(ForwardedRequest.Kind.QUERY, query, Runnable::run));
   }
@@ -353,14 +346,13 @@ public final class Store implements AutoCloseable {
   }
 
   private CompletableFuture<CommandResult> askRepeatable(
-      Route.Need need,
       Function<RaftMember, CompletableFuture<CommandResult>> local,
       Function<LeaderAccess.Link, CompletableFuture<ForwardedResponse>> remote) {
     if (node.member().isEmpty()) {
       return CompletableFuture.completedFuture(noMember());
     }
     RaftMember member = running();
-    return switch (routes.find(member, need)) {
+    return switch (routes.find(member)) {
       case Route.Local(long term) -> waits.forRepeatable(term, local.apply(member));
       case Route.Linked linked ->
           waits
@@ -368,8 +360,7 @@ public final class Store implements AutoCloseable {
                   linked.term(),
                   remote.apply(linked.link()).thenApply(ForwardedResponse::toCommand))
               .thenApply(result -> learned(linked, result));
-      case Route.EarlierRelease _, Route.Unreachable _ ->
-          CompletableFuture.completedFuture(RouteFinder.UNREACHABLE);
+      case Route.Unreachable _ -> CompletableFuture.completedFuture(RouteFinder.UNREACHABLE);
     };
   }
 
@@ -409,7 +400,7 @@ public final class Store implements AutoCloseable {
   }
 
   /** Completes when this member has executed the log up to an index that the leader reported. */
-  public CompletableFuture<Long> executedHere(long index, WhenBehind whenBehind) {
+  private CompletableFuture<Long> executedHere(long index, WhenBehind whenBehind) {
     RaftMember member = running();
     // A removed member executes no more entries, so waiting would be pointless.
     CompletableFuture<Long> executed =

@@ -5,7 +5,6 @@ import java.security.SecureRandom;
 import java.util.Optional;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.NodeStatus;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.AuthEnableRequest;
 import sys.storage.raft.etcd.api.AuthUserAddRequest;
 import sys.storage.raft.etcd.api.AuthUserChangePasswordRequest;
@@ -57,10 +56,6 @@ public final class RootAccount {
   /** Returns whether anything had to change. Blocks. */
   synchronized boolean set(String password, String version) throws InterruptedException {
     commands.requireCurrent();
-    if (!FeatureLevel.USERS.isActiveAt(state.featureLevel())) {
-      throw ClusterCommands.notYet(
-          "the cluster's feature level has no users yet: upgrade all members");
-    }
     Accounts before = state.rights().accounts();
     // A new hash of the same password would end root's tokens and watches.
     Optional<String> kept =

@@ -59,7 +59,6 @@ public final class ApiPort implements Drainable, AutoCloseable {
   public ApiPort(
       PortContext context,
       NodeHttpClient calls,
-      RequestRelay relay,
       MemberFeed member,
       ShutdownDrain drain,
       boolean readReplica,
@@ -80,8 +79,7 @@ public final class ApiPort implements Drainable, AutoCloseable {
             drain,
             readReplica ? Optional.of(new ReadReplicaSyncCheck(store)) : Optional.empty());
     var router =
-        new LeaderRouter(
-            node, state, addresses, relay, store, new BlockingStore(store, account.limits()));
+        new LeaderRouter(node, state, addresses, store, new BlockingStore(store, account.limits()));
     watch = new WatchRoute(router, account);
     page =
         new WebPageRoutes(

@@ -5,11 +5,8 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import sys.storage.raft.client.Problem;
-import sys.storage.raft.client.kv.KvHeaders;
 import sys.storage.raft.node.http.RequestAuth;
-import sys.storage.raft.node.http.RequestParser;
 import sys.storage.raft.node.member.CommandResult;
-import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.memory.ProcessLimits;
 import sys.storage.raft.node.problem.ProblemException;
@@ -43,20 +40,13 @@ final class BlockingStore {
   Executed execute(Context ctx, Command command) throws RefusedException {
     byte[] payload = RequestAuth.of(ctx).named(ctx, CommandCodec.encode(command));
     if (command.session().isPresent()) {
-      int level = store.node().view().map(MemberView::featureLevel).orElse(0);
       payload =
           CommandWithCaller.from(
-              new CommandWithCaller.Origin(RequestAuth.address(ctx), limits.sessions()),
-              level,
-              payload);
+              new CommandWithCaller.Origin(RequestAuth.address(ctx), limits.sessions()), payload);
     }
     return switch (await(store.execute(payload, WhenBehind.ANSWER), true)) {
-      case CommandResult.Executed(long index, byte[] reply) -> {
-        if (RequestParser.header(ctx, KvHeaders.FORWARDED).isPresent()) {
-          store.local().tellCommitted();
-        }
-        yield new Executed(OutcomeCodec.decode(reply), index);
-      }
+      case CommandResult.Executed(long index, byte[] reply) ->
+          new Executed(OutcomeCodec.decode(reply), index);
       case CommandResult.Unknown(String why) -> throw ProblemException.outcomeUnknown(why);
       case RetryableRefusal notNow -> throw refused(notNow);
     };

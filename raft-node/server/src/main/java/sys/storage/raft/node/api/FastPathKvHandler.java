@@ -6,6 +6,7 @@ import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.http.RequestAuth;
@@ -17,7 +18,6 @@ import sys.storage.raft.node.memory.MemoryPool;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.read.ReadableState;
-import sys.storage.raft.node.store.Route;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.NodeMetrics;
 
@@ -94,7 +94,11 @@ final class FastPathKvHandler extends FastPathHandler {
   @Override
   protected boolean take(Request request, Response response, Callback callback) {
     Optional<MemberView> member = node.view();
-    if (drain.hasBegun() || member.isEmpty() || gate.holdsBack() || node.distrust().isPresent()) {
+    if (drain.hasBegun()
+        || member.isEmpty()
+        || gate.holdsBack()
+        || node.distrust().isPresent()
+        || member.get().featureLevel() < FeatureLevel.LOWEST) {
       return false;
     }
 
@@ -140,9 +144,8 @@ final class FastPathKvHandler extends FastPathHandler {
       return status.role() != Role.RETIRED;
     }
     return simple.mayForward()
-        && (simple.method() == SimpleKvRequest.Method.GET
-            ? !store.isBehind() && store.route(Route.Need.READ).isOpen()
-            : store.route(Route.Need.COMMAND).isOpen());
+        && store.route().isOpen()
+        && (simple.method() != SimpleKvRequest.Method.GET || !store.isBehind());
   }
 
   /**

@@ -128,7 +128,6 @@ final class KvListAndBatchRoutes {
     ExpensiveRequestLogger.noteKeys(ctx, parts.stream().map(BatchOperation::key));
     router.route(
         ctx,
-        body,
         true,
         () ->
             WriteExecutor.execute(

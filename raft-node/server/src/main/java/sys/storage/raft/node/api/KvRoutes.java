@@ -66,7 +66,6 @@ final class KvRoutes {
     var preconditions = Preconditions.of(ctx);
     router.route(
         ctx,
-        body,
         true,
         () ->
             WriteExecutor.execute(
@@ -171,7 +170,6 @@ final class KvRoutes {
     List<Operation> operations = List.of(new Operation.Delete(key));
     router.route(
         ctx,
-        NO_BODY,
         true,
         () ->
             WriteExecutor.execute(

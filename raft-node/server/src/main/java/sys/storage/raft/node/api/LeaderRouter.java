@@ -4,7 +4,6 @@ import com.google.common.base.Throwables;
 import io.javalin.http.Context;
 import java.net.URI;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -45,12 +44,10 @@ final class LeaderRouter {
   private static final int MAX_OPERATIONS = ProcessLimits.ofThisProcess().connectionsPerPort();
 
   private static final String REASON = "X-Raft-Reason";
-  private static final byte[] NO_BODY = new byte[0];
 
   private final NodeView node;
   private final ReadableState state;
   private final PeerAddresses addresses;
-  private final RequestRelay relay;
   private final Store store;
   private final BlockingStore blockingStore;
   private final Semaphore slots = new Semaphore(MAX_OPERATIONS);
@@ -62,13 +59,11 @@ final class LeaderRouter {
       NodeView node,
       ReadableState state,
       PeerAddresses addresses,
-      RequestRelay relay,
       Store store,
       BlockingStore blockingStore) {
     this.node = node;
     this.state = state;
     this.addresses = addresses;
-    this.relay = relay;
     this.store = store;
     this.blockingStore = blockingStore;
   }
@@ -103,12 +98,12 @@ final class LeaderRouter {
   }
 
   private void readFresh(Context ctx, Reading reading, boolean lease) {
-    route(ctx, NO_BODY, false, () -> reading.answer(freshKeys(ctx, lease), false));
+    route(ctx, false, () -> reading.answer(freshKeys(ctx, lease), false));
   }
 
   /** Returns a reader that sees every acknowledged write. */
   KeyReader freshKeys(Context ctx, boolean lease) throws RefusedException {
-    if (store.isBehind() && store.route(Route.Need.QUERY).isOpen()) {
+    if (store.isBehind() && store.route().isOpen()) {
       return new KeyReader.AtLeader(ctx, blockingStore);
     }
     blockingStore.awaitReadable(lease);
@@ -121,7 +116,7 @@ final class LeaderRouter {
    */
   private void readStale(Context ctx, Reading reading) {
     if (present().status().role() == Role.RETIRED) {
-      route(ctx, NO_BODY, false, () -> reading.answer(freshKeys(ctx, false), true));
+      route(ctx, false, () -> reading.answer(freshKeys(ctx, false), true));
       return;
     }
     try {
@@ -133,21 +128,20 @@ final class LeaderRouter {
 
   /** Returns the member that takes this member's writes now. */
   MemberId leader() throws RefusedException {
-    return switch (store.route(Route.Need.COMMAND)) {
+    return switch (store.route()) {
       case Route.Local _ -> node.self();
       case Route.Linked route -> route.leader();
-      case Route.EarlierRelease _, Route.Unreachable _ -> throw noAnswer();
+      case Route.Unreachable _ -> throw noAnswer();
     };
   }
 
   /**
    * Runs the operation on the leader.
    *
-   * @param body the request body, which has already been read
    * @param changesState whether the request is a write. If the response to a write is lost, the
    *     outcome of the write is unknown
    */
-  void route(Context ctx, byte[] body, boolean changesState, Operation operation) {
+  void route(Context ctx, boolean changesState, Operation operation) {
     if (!slots.tryAcquire()) {
       throw ProblemException.retryLater(
           Problem.OVERLOADED,
@@ -156,15 +150,15 @@ final class LeaderRouter {
               .formatted(MAX_OPERATIONS, node.self().name()));
     }
     try {
-      routeAdmitted(ctx, body, changesState, operation);
+      routeAdmitted(ctx, changesState, operation);
     } finally {
       slots.release();
     }
   }
 
-  private void routeAdmitted(Context ctx, byte[] body, boolean changesState, Operation operation) {
+  private void routeAdmitted(Context ctx, boolean changesState, Operation operation) {
     try {
-      retry(LEADER_WAIT, changesState, () -> attempt(ctx, body, changesState, operation));
+      retry(LEADER_WAIT, changesState, () -> attempt(ctx, operation));
     } catch (RefusedException _) {
       // member() throws a more specific error if this member was removed.
       throw member()
@@ -213,23 +207,14 @@ final class LeaderRouter {
   }
 
   /** Blocks, and returns a future that is done. */
-  private CompletableFuture<Boolean> attempt(
-      Context ctx, byte[] body, boolean changesState, Operation operation) {
-    boolean mayForward = mayForward(ctx);
+  private CompletableFuture<Boolean> attempt(Context ctx, Operation operation) {
+    boolean mayForward = !RequestParser.flag(ctx, KvHeaders.NO_FORWARD);
     CoreStatus status = (mayForward ? present() : member()).status();
-    Route route = store.route(changesState ? Route.Need.COMMAND : Route.Need.READ);
+    Route route = store.route();
     if (!mayForward && !(route instanceof Route.Local)) {
       throw elsewhere(status.leader().map(addresses::client));
     }
-    return switch (route) {
-      case Route.Local _, Route.Linked _ -> runHere(ctx, operation);
-      case Route.EarlierRelease(List<MemberId> candidates) ->
-          candidates.stream()
-                  .anyMatch(it -> relay.forward(ctx, addresses.client(it), body, changesState))
-              ? CompletableFuture.completedFuture(true)
-              : CompletableFuture.failedFuture(noAnswer());
-      case Route.Unreachable _ -> CompletableFuture.failedFuture(noAnswer());
-    };
+    return route.isOpen() ? runHere(ctx, operation) : CompletableFuture.failedFuture(noAnswer());
   }
 
   private static RefusedException noAnswer() {
@@ -250,12 +235,6 @@ final class LeaderRouter {
       }
       return CompletableFuture.failedFuture(refused);
     }
-  }
-
-  /** Returns whether the request may be forwarded to another member. */
-  private static boolean mayForward(Context ctx) {
-    return !RequestParser.flag(ctx, KvHeaders.NO_FORWARD)
-        && RequestParser.header(ctx, KvHeaders.FORWARDED).isEmpty();
   }
 
   /**

@@ -115,7 +115,7 @@ final class RaftExampleCompatRoutes {
     MemberView member = router.present();
     if (member.status().role() == Role.RETIRED) {
       // A removed member cannot name the leader for the client, so it searches for the leader.
-      router.route(ctx, body, true, () -> write(ctx, plan));
+      router.route(ctx, true, () -> write(ctx, plan));
       return;
     }
     if (member.status().role() == Role.LEADER) {

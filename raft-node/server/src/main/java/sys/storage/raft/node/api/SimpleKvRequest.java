@@ -120,9 +120,8 @@ record SimpleKvRequest(
   }
 
   private static boolean isPlainOwnHeader(HttpField field) {
-    return field.getName().equalsIgnoreCase(KvHeaders.FORWARDED)
-        || (field.getName().equalsIgnoreCase(KvHeaders.NO_FORWARD)
-            && "true".equals(field.getValue()));
+    return field.getName().equalsIgnoreCase(KvHeaders.NO_FORWARD)
+        && "true".equals(field.getValue());
   }
 
   private static boolean isPlainKey(String path) {

@@ -3,7 +3,6 @@ package sys.storage.raft.node.etcd;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
-import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
@@ -98,14 +97,9 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   }
 
   /** Replicates a change to users or roles through the log. */
-  private <Q extends MessageLite, A extends MessageLite> void change(
-      MethodDescriptor<Q, A> method,
-      Kind kind,
-      Q request,
-      StreamObserver<A> out,
-      Parser<A> parser) {
-    EtcdRequestRouter.respond(
-        commands.submit(method, kind, request, ReplyDecoder.parsing(parser)), out);
+  private <A extends MessageLite> void change(
+      Kind kind, MessageLite request, StreamObserver<A> out, Parser<A> parser) {
+    EtcdRequestRouter.respond(commands.submit(kind, request, ReplyDecoder.parsing(parser)), out);
   }
 
   @Override
@@ -122,7 +116,6 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     byte[] key = new byte[TOKEN_KEY_BYTES];
     random.nextBytes(key);
     change(
-        AuthGrpc.getAuthEnableMethod(),
         Kind.AUTH_ENABLE,
         AuthEnableRequest.newBuilder().setTokenKey(ByteString.copyFrom(key)).build(),
         out,
@@ -136,12 +129,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
       out.onError(refusalToDisable());
       return;
     }
-    change(
-        AuthGrpc.getAuthDisableMethod(),
-        Kind.AUTH_DISABLE,
-        request,
-        out,
-        AuthDisableResponse.parser());
+    change(Kind.AUTH_DISABLE, request, out, AuthDisableResponse.parser());
   }
 
   @FunctionalInterface
@@ -187,7 +175,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   }
 
   private void add(AuthUserAddRequest user, StreamObserver<AuthUserAddResponse> out) {
-    change(AuthGrpc.getUserAddMethod(), Kind.USER_ADD, user, out, AuthUserAddResponse.parser());
+    change(Kind.USER_ADD, user, out, AuthUserAddResponse.parser());
   }
 
   @Override
@@ -198,7 +186,6 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         out,
         hash ->
             change(
-                AuthGrpc.getUserChangePasswordMethod(),
                 Kind.USER_CHANGE_PASSWORD,
                 request.toBuilder().clearPassword().setHashedPassword(hash).build(),
                 out,
@@ -208,50 +195,30 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   @Override
   public void userDelete(
       AuthUserDeleteRequest request, StreamObserver<AuthUserDeleteResponse> out) {
-    change(
-        AuthGrpc.getUserDeleteMethod(),
-        Kind.USER_DELETE,
-        request,
-        out,
-        AuthUserDeleteResponse.parser());
+    change(Kind.USER_DELETE, request, out, AuthUserDeleteResponse.parser());
   }
 
   @Override
   public void userGrantRole(
       AuthUserGrantRoleRequest request, StreamObserver<AuthUserGrantRoleResponse> out) {
-    change(
-        AuthGrpc.getUserGrantRoleMethod(),
-        Kind.USER_GRANT_ROLE,
-        request,
-        out,
-        AuthUserGrantRoleResponse.parser());
+    change(Kind.USER_GRANT_ROLE, request, out, AuthUserGrantRoleResponse.parser());
   }
 
   @Override
   public void userRevokeRole(
       AuthUserRevokeRoleRequest request, StreamObserver<AuthUserRevokeRoleResponse> out) {
-    change(
-        AuthGrpc.getUserRevokeRoleMethod(),
-        Kind.USER_REVOKE_ROLE,
-        request,
-        out,
-        AuthUserRevokeRoleResponse.parser());
+    change(Kind.USER_REVOKE_ROLE, request, out, AuthUserRevokeRoleResponse.parser());
   }
 
   @Override
   public void roleAdd(AuthRoleAddRequest request, StreamObserver<AuthRoleAddResponse> out) {
-    change(AuthGrpc.getRoleAddMethod(), Kind.ROLE_ADD, request, out, AuthRoleAddResponse.parser());
+    change(Kind.ROLE_ADD, request, out, AuthRoleAddResponse.parser());
   }
 
   @Override
   public void roleDelete(
       AuthRoleDeleteRequest request, StreamObserver<AuthRoleDeleteResponse> out) {
-    change(
-        AuthGrpc.getRoleDeleteMethod(),
-        Kind.ROLE_DELETE,
-        request,
-        out,
-        AuthRoleDeleteResponse.parser());
+    change(Kind.ROLE_DELETE, request, out, AuthRoleDeleteResponse.parser());
   }
 
   @Override
@@ -263,24 +230,14 @@ final class AuthService extends AuthGrpc.AuthImplBase {
       out.onError(EtcdErrors.of(mistake));
       return;
     }
-    change(
-        AuthGrpc.getRoleGrantPermissionMethod(),
-        Kind.ROLE_GRANT_PERMISSION,
-        request,
-        out,
-        AuthRoleGrantPermissionResponse.parser());
+    change(Kind.ROLE_GRANT_PERMISSION, request, out, AuthRoleGrantPermissionResponse.parser());
   }
 
   @Override
   public void roleRevokePermission(
       AuthRoleRevokePermissionRequest request,
       StreamObserver<AuthRoleRevokePermissionResponse> out) {
-    change(
-        AuthGrpc.getRoleRevokePermissionMethod(),
-        Kind.ROLE_REVOKE_PERMISSION,
-        request,
-        out,
-        AuthRoleRevokePermissionResponse.parser());
+    change(Kind.ROLE_REVOKE_PERMISSION, request, out, AuthRoleRevokePermissionResponse.parser());
   }
 
   // Queries, which are answered from the latest state.
@@ -291,11 +248,9 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     A answer(MemberView member, Q request, PermissionChecker rights) throws EtcdFailure;
   }
 
-  private <Q, A> void look(
-      MethodDescriptor<Q, A> method, Q request, StreamObserver<A> out, Question<Q, A> question) {
+  private <Q, A> void look(Q request, StreamObserver<A> out, Question<Q, A> question) {
     EtcdRequestRouter.respond(
         queries.ask(
-            method,
             request,
             (member, asked) -> {
               try {
@@ -311,7 +266,6 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   @Override
   public void authStatus(AuthStatusRequest request, StreamObserver<AuthStatusResponse> out) {
     look(
-        AuthGrpc.getAuthStatusMethod(),
         request,
         out,
         (member, _, rights) ->
@@ -327,10 +281,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
    */
   @Override
   public void authenticate(AuthenticateRequest request, StreamObserver<AuthenticateResponse> out) {
-    EtcdRequestRouter.respond(
-        queries.askAsync(
-            AuthGrpc.getAuthenticateMethod(), request, member -> logIn(member, request)),
-        out);
+    EtcdRequestRouter.respond(queries.askAsync(member -> logIn(member, request)), out);
   }
 
   private CompletableFuture<AuthenticateResponse> logIn(
@@ -351,7 +302,6 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   @Override
   public void userGet(AuthUserGetRequest request, StreamObserver<AuthUserGetResponse> out) {
     look(
-        AuthGrpc.getUserGetMethod(),
         request,
         out,
         (member, asked, rights) -> {
@@ -370,7 +320,6 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   @Override
   public void userList(AuthUserListRequest request, StreamObserver<AuthUserListResponse> out) {
     look(
-        AuthGrpc.getUserListMethod(),
         request,
         out,
         (member, _, rights) -> {
@@ -385,7 +334,6 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   @Override
   public void roleGet(AuthRoleGetRequest request, StreamObserver<AuthRoleGetResponse> out) {
     look(
-        AuthGrpc.getRoleGetMethod(),
         request,
         out,
         (member, asked, rights) -> {
@@ -404,7 +352,6 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   @Override
   public void roleList(AuthRoleListRequest request, StreamObserver<AuthRoleListResponse> out) {
     look(
-        AuthGrpc.getRoleListMethod(),
         request,
         out,
         (member, _, rights) -> {

@@ -37,11 +37,8 @@ final class CallPasswords {
    * Returns the hash to store. etcd ignores {@code hashedPassword}, even with an empty password.
    */
   CompletableFuture<String> hashOf(AuthUserAddRequest user) throws EtcdFailure {
-    if (user.getOptions().getNoPassword()) {
-      return CompletableFuture.completedFuture("");
-    }
-    return user.getPassword().isEmpty() && isRelayed(user.getHashedPassword())
-        ? CompletableFuture.completedFuture(user.getHashedPassword())
+    return user.getOptions().getNoPassword()
+        ? CompletableFuture.completedFuture("")
         : hash(user.getPassword());
   }
 
@@ -50,17 +47,7 @@ final class CallPasswords {
     if (!change.getPassword().isEmpty()) {
       return hash(change.getPassword());
     }
-    String hashed = change.getHashedPassword();
-    return CompletableFuture.completedFuture(
-        isRelayed(hashed) ? hashed : PasswordHashes.fromBase64(hashed));
-  }
-
-  /**
-   * A member of an earlier release hashes a password, and relays the hash without Base64. Any
-   * client can mark its call as relayed, so the hash is validated.
-   */
-  private static boolean isRelayed(String hash) {
-    return CallHeadersInterceptor.isForwarded() && PasswordHashes.isWellFormed(hash);
+    return CompletableFuture.completedFuture(PasswordHashes.fromBase64(change.getHashedPassword()));
   }
 
   private CompletableFuture<String> hash(String password) throws EtcdFailure {

@@ -94,11 +94,8 @@ final class CallerAuthenticator implements ServerInterceptor {
         Optional.ofNullable(headers.get(TOKEN))
             .or(() -> Optional.ofNullable(headers.get(AUTHORIZATION)))
             .map(it -> it.startsWith(BEARER) ? it.substring(BEARER.length()) : it);
-    // The connection of a forwarded call is the forwarding member's, not the user's.
-    boolean direct = !CallHeadersInterceptor.isForwarded();
-    Optional<SSLSession> session =
-        direct ? tls.flatMap(it -> it.sessionOf(call.getAttributes())) : Optional.empty();
-    boolean trusted = direct && ApiCall.current().connection().isTrusted();
+    Optional<SSLSession> session = tls.flatMap(it -> it.sessionOf(call.getAttributes()));
+    boolean trusted = ApiCall.current().connection().isTrusted();
     var shown = new Presented(token, session, trusted);
     // A login claims its connection once it has shown who is calling.
     if (!call.getMethodDescriptor().equals(AuthGrpc.getAuthenticateMethod())
@@ -185,34 +182,5 @@ final class CallerAuthenticator implements ServerInterceptor {
   /** Issues a token for a user who has just authenticated. */
   String token(Accounts accounts, Caller user) {
     return tokens.sign(accounts, user);
-  }
-
-  /** Adds the caller's token to the headers of a call that is forwarded to the leader. */
-  Metadata addTo(Metadata headers) {
-    Optional<String> token = Optional.ofNullable(PRESENTED.get()).flatMap(this::forLeader);
-    if (token.isEmpty()) {
-      return headers;
-    }
-    var all = new Metadata();
-    all.merge(headers);
-    all.put(TOKEN, token.get());
-    return all;
-  }
-
-  /**
-   * Returns the token to send with a forwarded call. If this member can identify the caller, it
-   * signs a new token. The leader might reject the original token as expired, because it learns of
-   * the uses on other members only later.
-   */
-  private Optional<String> forLeader(Presented shown) {
-    Accounts accounts = state.rights().accounts();
-    try {
-      Caller caller = caller();
-      return caller.equals(Caller.ANONYMOUS)
-          ? shown.token
-          : Optional.of(tokens.sign(accounts, caller));
-    } catch (EtcdFailure unknown) {
-      return shown.token; // This member may be behind, so let the leader check the token.
-    }
   }
 }

@@ -48,8 +48,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
   public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> out) {
     EtcdRequestRouter.respond(
         request.getLinearizable()
-            ? queries.ask(
-                ClusterGrpc.getMemberListMethod(), request, (member, _) -> members(member))
+            ? queries.ask(request, (member, _) -> members(member))
             : CompletableFuture.completedFuture(members(self.present())),
         out);
   }

@@ -15,7 +15,6 @@ final class DataServices {
 
   final LocalMember self;
   final CallerAuthenticator authenticator;
-  final EtcdRequestRouter router;
   final CommandSubmitter commands;
   final LinearizableQueryExecutor queries;
   final KvService keys;
@@ -32,7 +31,6 @@ final class DataServices {
   DataServices(
       ReadableState state,
       Store store,
-      CallRelay relay,
       CallerAuthenticator authenticator,
       EtcdPort.Options options,
       Executor eventLoop) {
@@ -40,7 +38,7 @@ final class DataServices {
     this.state = state;
     this.authenticator = authenticator;
     self = new LocalMember(store.node());
-    router = new EtcdRequestRouter(store, relay, authenticator);
+    var router = new EtcdRequestRouter(store);
     commands = new CommandSubmitter(store, router, authenticator, eventLoop);
     queries = new LinearizableQueryExecutor(self, state, router, store, authenticator, eventLoop);
     keys = new KvService(state, self, commands, queries, authenticator, options.maxTxnOperations());
@@ -60,7 +58,6 @@ final class DataServices {
                 new AuthorizationInterceptor(state, authenticator),
                 authenticator,
                 etcdTokens,
-                new CallHeadersInterceptor(),
                 leaderRequirement,
                 trustRequirement,
                 new EtcdOnlyCalls(state))) // The last interceptor runs first.

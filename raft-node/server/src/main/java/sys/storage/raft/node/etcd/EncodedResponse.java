@@ -1,13 +1,10 @@
 package sys.storage.raft.node.etcd;
 
-import com.google.common.io.ByteStreams;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
-import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import sys.storage.raft.etcd.api.PutResponse;
@@ -33,51 +30,17 @@ record EncodedResponse(ResponseHeader header, Payload body) {
    */
   static EncodedResponse ofReply(byte[] reply, ResponseHeader member, CallMemory memory)
       throws EtcdFailure {
-    EncodedResponse response = split(reply, EtcdCommand.responseAt(reply), memory);
-    return response.with(member.toBuilder().setRevision(response.header.getRevision()).build());
-  }
-
-  private static EncodedResponse split(byte[] bytes, int from, CallMemory memory) {
+    int from = EtcdCommand.responseAt(reply);
     try {
-      var in = CodedInputStream.newInstance(bytes, from, bytes.length - from);
+      var in = CodedInputStream.newInstance(reply, from, reply.length - from);
       var _ = in.readTag();
-      ResponseHeader header = ResponseHeader.parseFrom(in.readByteArray());
-      Payload body = memory.account().hold(bytes, from + in.getTotalBytesRead());
-      return new EncodedResponse(header, memory.own(body));
+      long revision = ResponseHeader.parseFrom(in.readByteArray()).getRevision();
+      Payload body = memory.account().hold(reply, from + in.getTotalBytesRead());
+      return new EncodedResponse(
+          member.toBuilder().setRevision(revision).build(), memory.own(body));
     } catch (IOException e) {
       throw new IllegalStateException("a response does not start with its header", e);
     }
-  }
-
-  /** Returns a method that receives the leader's response without parsing it. */
-  static <Q> MethodDescriptor<Q, EncodedResponse> forwarding(MethodDescriptor<Q, ?> method) {
-    var responses =
-        new MethodDescriptor.Marshaller<EncodedResponse>() {
-          @Override
-          public InputStream stream(EncodedResponse response) {
-            return response.encoded().input();
-          }
-
-          @Override
-          public EncodedResponse parse(InputStream in) {
-            try {
-              var bytes = new byte[in.available()];
-              ByteStreams.readFully(in, bytes);
-              return split(bytes, 0, CallMemory.current());
-            } catch (IOException e) {
-              throw new UncheckedIOException(e);
-            }
-          }
-        };
-    return method.toBuilder(method.getRequestMarshaller(), responses).build();
-  }
-
-  /**
-   * Like {@link #forwarding}, for a call that changes nothing. Such a call is repeated at the next
-   * leader, and its response is forwarded only if it is small.
-   */
-  static <Q> MethodDescriptor<Q, EncodedResponse> forwardingRead(MethodDescriptor<Q, ?> method) {
-    return forwarding(method).toBuilder().setSafe(true).build();
   }
 
   EncodedResponse with(ResponseHeader changed) {

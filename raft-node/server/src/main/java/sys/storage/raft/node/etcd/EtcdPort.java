@@ -40,7 +40,6 @@ public final class EtcdPort implements Drainable, AutoCloseable {
   private final LockQueue locks;
   private final PortLifecycle lifecycle;
   private final EventLoopGroup threads;
-  private final EtcdRequestRouter router;
   private final MemberHealth health;
 
   /**
@@ -59,14 +58,12 @@ public final class EtcdPort implements Drainable, AutoCloseable {
       LockQueue locks,
       PortLifecycle lifecycle,
       EventLoopGroup threads,
-      EtcdRequestRouter router,
       MemberHealth health) {
     this.server = server;
     this.locks = locks;
     this.port = port;
     this.lifecycle = lifecycle;
     this.threads = threads;
-    this.router = router;
     this.health = health;
   }
 
@@ -76,11 +73,7 @@ public final class EtcdPort implements Drainable, AutoCloseable {
    * @throws IOException if the port is required at the start and cannot be opened
    */
   public static EtcdPort open(
-      PortContext context,
-      CallRelay relay,
-      Options options,
-      PortBinding binding,
-      SharedEtcdPort shared)
+      PortContext context, Options options, PortBinding binding, SharedEtcdPort shared)
       throws IOException {
 
     ReadableState state = context.cluster().state();
@@ -91,8 +84,7 @@ public final class EtcdPort implements Drainable, AutoCloseable {
     Optional<OptionalTlsNegotiator> channels = context.tls().map(OptionalTlsNegotiator::new);
     var authenticator = new CallerAuthenticator(state, context.tokens(), channels);
     EventLoopGroup threads = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-    var data = new DataServices(state, store, relay, authenticator, options, threads);
-    EtcdRequestRouter router = data.router;
+    var data = new DataServices(state, store, authenticator, options, threads);
     WatchService watches = data.watches;
     RequestMetrics.watches(metrics.registry(), "etcd", watches::open);
     EtcdMetrics.register(metrics.registry(), node, state);
@@ -167,17 +159,15 @@ public final class EtcdPort implements Drainable, AutoCloseable {
           queue,
           new PortLifecycle(node, server, binding, shared, endStreams, server::failCalls),
           threads,
-          router,
           health);
     } catch (IOException e) {
       server.shutdownNow();
-      end(threads, router);
+      end(threads);
       throw e;
     }
   }
 
-  private static void end(EventLoopGroup threads, EtcdRequestRouter router) {
-    router.close();
+  private static void end(EventLoopGroup threads) {
     var _ = threads.shutdownGracefully(0, ANSWER_MILLIS, TimeUnit.MILLISECONDS);
   }
 
@@ -210,6 +200,6 @@ public final class EtcdPort implements Drainable, AutoCloseable {
   @Override
   public void close() {
     lifecycle.close();
-    end(threads, router);
+    end(threads);
   }
 }

@@ -1,16 +1,12 @@
 package sys.storage.raft.node.etcd;
 
 import io.grpc.Context;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.member.Admission;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.RetryableRefusal;
@@ -24,7 +20,7 @@ import sys.storage.raft.node.store.Store;
  * call waits for an election or a connection. A write that may have been executed is never sent
  * again. Thread-safe and non-blocking.
  */
-final class EtcdRequestRouter implements AutoCloseable {
+final class EtcdRequestRouter {
   private static final Duration LEADER_WAIT = Duration.ofSeconds(5);
 
   /**
@@ -34,15 +30,9 @@ final class EtcdRequestRouter implements AutoCloseable {
   private static final Duration SWITCH_WAIT = Duration.ofSeconds(10);
 
   private final Store store;
-  private final CallRelay relay;
-  private final CallerAuthenticator authenticator;
-  private final Metadata mark;
 
-  EtcdRequestRouter(Store store, CallRelay relay, CallerAuthenticator authenticator) {
+  EtcdRequestRouter(Store store) {
     this.store = store;
-    this.relay = relay;
-    this.authenticator = authenticator;
-    this.mark = CallHeadersInterceptor.forwardedBy(store.node().self().name());
   }
 
   /** One attempt at a call through the store. Runs in the context of the call. */
@@ -51,22 +41,15 @@ final class EtcdRequestRouter implements AutoCloseable {
     CompletableFuture<A> run(MemberView member, Route route) throws EtcdFailure;
   }
 
-  /**
-   * Repeats an attempt until a leader has taken it.
-   *
-   * @param method the RPC that a leader of an earlier release gets instead, with {@code request}
-   */
-  <Q, A> CompletableFuture<A> run(
-      Route.Need need, MethodDescriptor<Q, A> method, Q request, Attempt<A> attempt) {
-    // A member of an earlier release relays a call to the leader, and repeats the call itself.
-    boolean relayed = CallHeadersInterceptor.isForwarded();
+  /** Repeats an attempt until a leader has taken it. */
+  <A> CompletableFuture<A> run(Attempt<A> attempt) {
     Context call = Context.current();
     boolean switching = admission().switchesFromEtcd();
     Supplier<CompletableFuture<A>> routed =
         () -> {
           Context previous = call.attach();
           try {
-            return once(store.route(need), method, request, attempt);
+            return once(store.route(), attempt);
           } catch (EtcdFailure | StatusRuntimeException refused) {
             return CompletableFuture.failedFuture(EtcdErrors.of(refused));
           } finally {
@@ -75,31 +58,20 @@ final class EtcdRequestRouter implements AutoCloseable {
         };
     Retries<A> retries =
         store.retries(
-            switching ? SWITCH_WAIT : LEADER_WAIT,
-            routed,
-            failure -> relayed ? Optional.empty() : refusal(failure, switching));
+            switching ? SWITCH_WAIT : LEADER_WAIT, routed, failure -> refusal(failure, switching));
     return retries.after(routed.get());
   }
 
-  private <Q, A> CompletableFuture<A> once(
-      Route route, MethodDescriptor<Q, A> method, Q request, Attempt<A> attempt)
-      throws EtcdFailure {
+  private <A> CompletableFuture<A> once(Route route, Attempt<A> attempt) throws EtcdFailure {
     if (Context.current().isCancelled()) {
       // A client that has cancelled a write does not expect the write to be applied later.
       throw EtcdErrors.timedOut();
     }
-    if (CallHeadersInterceptor.isForwarded() && !(route instanceof Route.Local)) {
+    if (!route.isOpen()) {
       throw EtcdErrors.noLeader();
     }
-    return switch (route) {
-      case Route.Local _, Route.Linked _ -> {
-        GrpcCallLogger.loggedId().ifPresent(store::announce);
-        yield attempt.run(store.node().view().orElseThrow(), route);
-      }
-      case Route.EarlierRelease(List<MemberId> candidates) ->
-          relay.forward(method, request, candidates.getFirst(), authenticator.addTo(mark));
-      case Route.Unreachable _ -> throw EtcdErrors.noLeader();
-    };
+    GrpcCallLogger.loggedId().ifPresent(store::announce);
+    return attempt.run(store.node().view().orElseThrow(), route);
   }
 
   private Admission admission() {
@@ -134,10 +106,5 @@ final class EtcdRequestRouter implements AutoCloseable {
             // The client has disconnected.
           }
         });
-  }
-
-  @Override
-  public void close() {
-    relay.close();
   }
 }

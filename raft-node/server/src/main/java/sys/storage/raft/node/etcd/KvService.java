@@ -2,7 +2,6 @@ package sys.storage.raft.node.etcd;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
-import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -38,19 +37,6 @@ import sys.storage.raft.node.state.read.ReadableState;
 final class KvService extends KVGrpc.KVImplBase {
 
   private static final Duration CATCH_UP_TIME = Duration.ofSeconds(5);
-
-  private static final MethodDescriptor<RangeRequest, EncodedResponse> RANGE =
-      EncodedResponse.forwardingRead(KVGrpc.getRangeMethod());
-  private static final MethodDescriptor<TxnRequest, EncodedResponse> READ_ONLY_TXN =
-      EncodedResponse.forwardingRead(KVGrpc.getTxnMethod());
-  private static final MethodDescriptor<PutRequest, EncodedResponse> PUT =
-      EncodedResponse.forwarding(KVGrpc.getPutMethod());
-  private static final MethodDescriptor<DeleteRangeRequest, EncodedResponse> DELETE =
-      EncodedResponse.forwarding(KVGrpc.getDeleteRangeMethod());
-  private static final MethodDescriptor<TxnRequest, EncodedResponse> TXN =
-      EncodedResponse.forwarding(KVGrpc.getTxnMethod());
-  private static final MethodDescriptor<CompactionRequest, EncodedResponse> COMPACT =
-      EncodedResponse.forwarding(KVGrpc.getCompactMethod());
 
   private final ReadableState state;
   private final LocalMember self;
@@ -124,7 +110,7 @@ final class KvService extends KVGrpc.KVImplBase {
         () ->
             request.getSerializable()
                 ? ranges.answer(self.present(), request)
-                : readNewest(RANGE, request, request.getKey(), ranges));
+                : readNewest(request, request.getKey(), ranges));
   }
 
   /**
@@ -134,9 +120,9 @@ final class KvService extends KVGrpc.KVImplBase {
    * @param key any key that the request reads
    */
   private <Q> CompletableFuture<EncodedResponse> readNewest(
-      MethodDescriptor<Q, EncodedResponse> method, Q request, ByteString key, KvQuery<Q> read) {
+      Q request, ByteString key, KvQuery<Q> read) {
     return queries
-        .readKeys(method, request, read)
+        .readKeys(request, read)
         .exceptionallyComposeAsync(
             failure -> {
               if (!EtcdErrors.isFor(failure, EtcdFailure.Reason.RESPONSE_TOO_LARGE)) {
@@ -160,7 +146,7 @@ final class KvService extends KVGrpc.KVImplBase {
             .setRangeEnd(key.size() > Key.MAX_BYTES ? key : ByteString.EMPTY)
             .setCountOnly(true)
             .build();
-    long revision = queries.readKeys(RANGE, first, ranges).join().header().getRevision();
+    long revision = queries.readKeys(first, ranges).join().header().getRevision();
     try {
       if (!state.awaitRevision(EtcdRevisions.fromEtcd(revision), CATCH_UP_TIME)) {
         throw EtcdErrors.timedOut();
@@ -174,18 +160,17 @@ final class KvService extends KVGrpc.KVImplBase {
   @Override
   public void put(PutRequest request, StreamObserver<PutResponse> out) {
     EncodedResponse.respond(
-        checked(() -> EtcdChecks.check(request), () -> command(PUT, Kind.PUT, request)), out);
+        checked(() -> EtcdChecks.check(request), () -> command(Kind.PUT, request)), out);
   }
 
   /**
    * Has the leader execute a command. Commands that read much data take turns, so that their
    * replies fit in memory and other writes do not wait behind many of them in the log.
    */
-  private <Q extends MessageLite> CompletableFuture<EncodedResponse> command(
-      MethodDescriptor<Q, EncodedResponse> method, Kind kind, Q request) {
+  private CompletableFuture<EncodedResponse> command(Kind kind, MessageLite request) {
     CallMemory memory = CallMemory.current();
     var cost = new EtcdCommandCost(request);
-    var submit = commands.prepare(method, kind, request, ReplyDecoder.keepingEncoded());
+    var submit = commands.prepare(kind, request, ReplyDecoder.keepingEncoded());
     Function<Long, CompletableFuture<EncodedResponse>> execute =
         bytes -> memory.withRoomFor(bytes, submit);
     return cost.bytesAtOnce(state)
@@ -202,8 +187,7 @@ final class KvService extends KVGrpc.KVImplBase {
   }
 
   CompletableFuture<EncodedResponse> delete(DeleteRangeRequest request) {
-    return checked(
-        () -> EtcdChecks.check(request), () -> command(DELETE, Kind.DELETE_RANGE, request));
+    return checked(() -> EtcdChecks.check(request), () -> command(Kind.DELETE_RANGE, request));
   }
 
   @Override
@@ -217,15 +201,15 @@ final class KvService extends KVGrpc.KVImplBase {
 
   private CompletableFuture<EncodedResponse> execute(TxnRequest request) {
     if (!EtcdTxnReader.onlyReads(request)) {
-      return command(TXN, Kind.TXN, request);
+      return command(Kind.TXN, request);
     }
     return EtcdTxnReader.isSerializable(request)
         ? transactions.answer(self.present(), request)
-        : readNewest(READ_ONLY_TXN, request, EtcdTxnReader.firstKey(request), transactions);
+        : readNewest(request, EtcdTxnReader.firstKey(request), transactions);
   }
 
   @Override
   public void compact(CompactionRequest request, StreamObserver<CompactionResponse> out) {
-    EncodedResponse.respond(command(COMPACT, Kind.COMPACT, request), out);
+    EncodedResponse.respond(command(Kind.COMPACT, request), out);
   }
 }

@@ -1,7 +1,6 @@
 package sys.storage.raft.node.etcd;
 
 import io.grpc.Context;
-import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -29,7 +28,6 @@ import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 import sys.storage.raft.node.state.read.ReadableLeases;
-import sys.storage.raft.node.store.Route;
 import sys.storage.raft.node.store.Store;
 
 /** Serves the lease RPCs. */
@@ -45,11 +43,6 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
 
   /** The heap that one lease takes while the list of all leases is built. */
   private static final int LISTED_LEASE_BYTES = 128;
-
-  private static final MethodDescriptor<LeaseTimeToLiveRequest, EncodedResponse> TIME_TO_LIVE =
-      EncodedResponse.forwarding(LeaseGrpc.getLeaseTimeToLiveMethod());
-  private static final MethodDescriptor<LeaseLeasesRequest, EncodedResponse> LIST =
-      EncodedResponse.forwarding(LeaseGrpc.getLeaseLeasesMethod());
 
   private final ReadableLeases state;
   private final EtcdRequestRouter router;
@@ -90,14 +83,6 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
 
   /** Grants a lease, with a random id if the request specifies none. */
   CompletableFuture<LeaseGrantResponse> grant(LeaseGrantRequest request) {
-    // Until the log can carry the limit, each member enforces its own.
-    int level = store.node().view().map(MemberView::featureLevel).orElse(0);
-    if (!FeatureLevel.HOLDERS.isActiveAt(level) && state.leaseCount() >= mostLeases) {
-      return CompletableFuture.failedFuture(
-          EtcdErrors.tooManyRequests(
-              "%d leases exist, which is the limit for this heap: reuse leases, or give the members more memory"
-                  .formatted(mostLeases)));
-    }
     LeaseGrantRequest whole =
         request.toBuilder()
             .setTTL(Math.max(SHORTEST_SECONDS, request.getTTL()))
@@ -120,11 +105,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
    */
   private CompletableFuture<LeaseRevokeResponse> revoke(LeaseRevokeRequest request) {
     return commands
-        .submit(
-            LeaseGrpc.getLeaseRevokeMethod(),
-            Kind.LEASE_REVOKE,
-            request,
-            ReplyDecoder.parsing(LeaseRevokeResponse.parser()))
+        .submit(Kind.LEASE_REVOKE, request, ReplyDecoder.parsing(LeaseRevokeResponse.parser()))
         .thenComposeAsync(
             answer ->
                 state.secondsOfLease(request.getID()).isPresent()
@@ -140,14 +121,9 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   }
 
   private CompletableFuture<LeaseKeepAliveResponse> renew(LeaseKeepAliveRequest request) {
-    return router.run(
-        Route.Need.RENEWAL,
-        LeaseGrpc.getLeaseKeepAliveMethod(),
-        request,
-        (member, _) ->
-            ReplyDecoder.parsing(LeaseKeepAliveResponse.parser())
-                .responseOf(
-                    member, store.renew(authenticator.caller(), request.getID(), eventLoop)));
+    return router.run((member, _) ->
+        ReplyDecoder.parsing(LeaseKeepAliveResponse.parser())
+            .responseOf(member, store.renew(authenticator.caller(), request.getID(), eventLoop)));
   }
 
   @Override
@@ -157,7 +133,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     long room = request.getKeys() ? LeaderQuery.LeaseTimeToLive.MAX_KEY_BYTES : 0;
     EncodedResponse.respond(
         CallMemory.current()
-            .withRoomFor(room, () -> askLeader(TIME_TO_LIVE, request, query, room))
+            .withRoomFor(room, () -> askLeader(query, room))
             .exceptionallyCompose(failure -> CompletableFuture.failedFuture(withRemedy(failure))),
         out);
   }
@@ -173,16 +149,16 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   @Override
   public void leaseLeases(LeaseLeasesRequest request, StreamObserver<LeaseLeasesResponse> out) {
     long room = (long) state.leaseCount() * LISTED_LEASE_BYTES;
-    EncodedResponse.respond(CallMemory.current().withRoomFor(room, () -> list(request, room)), out);
+    EncodedResponse.respond(CallMemory.current().withRoomFor(room, () -> list(room)), out);
   }
 
   /** Only the leader knows the order. Without a leader, this member answers itself, as in etcd. */
-  private CompletableFuture<EncodedResponse> list(LeaseLeasesRequest request, long room) {
+  private CompletableFuture<EncodedResponse> list(long room) {
     MemberView self = store.node().view().orElseThrow(EtcdErrors::noLeader);
     if (self.status().leader().isEmpty()) {
       return listHere(self, room);
     }
-    return askLeader(LIST, request, new LeaderQuery.LeaseList(), room)
+    return askLeader(new LeaderQuery.LeaseList(), room)
         .exceptionallyComposeAsync(
             failure ->
                 EtcdErrors.isUnavailable(failure)
@@ -200,14 +176,9 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     }
   }
 
-  private <Q> CompletableFuture<EncodedResponse> askLeader(
-      MethodDescriptor<Q, EncodedResponse> method, Q request, LeaderQuery query, long room) {
-    return router.run(
-        Route.Need.QUERY,
-        method,
-        request,
-        (member, _) ->
-            ReplyDecoder.keepingEncoded().responseOf(member, store.query(encode(query, room))));
+  private CompletableFuture<EncodedResponse> askLeader(LeaderQuery query, long room) {
+    return router.run((member, _) ->
+        ReplyDecoder.keepingEncoded().responseOf(member, store.query(encode(query, room))));
   }
 
   private byte[] encode(LeaderQuery query, long room) throws EtcdFailure {

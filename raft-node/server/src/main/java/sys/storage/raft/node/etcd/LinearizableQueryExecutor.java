@@ -1,7 +1,6 @@
 package sys.storage.raft.node.etcd;
 
 import io.grpc.Context;
-import io.grpc.MethodDescriptor;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -13,7 +12,6 @@ import sys.storage.raft.node.query.LeaderQuery;
 import sys.storage.raft.node.query.QueryRequest;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.read.ReadableState;
-import sys.storage.raft.node.store.Route;
 import sys.storage.raft.node.store.Store;
 
 /**
@@ -47,18 +45,13 @@ final class LinearizableQueryExecutor {
   }
 
   /** Reads keys. The leader refuses to send a large response to a lagging member. */
-  <Q> CompletableFuture<EncodedResponse> readKeys(
-      MethodDescriptor<Q, EncodedResponse> method, Q request, KvQuery<Q> read) {
+  <Q> CompletableFuture<EncodedResponse> readKeys(Q request, KvQuery<Q> read) {
     var _ = self.present();
-    return router.run(
-        Route.Need.READ,
-        method,
-        request,
-        (member, _) ->
-            store.isBehind()
-                ? ReplyDecoder.keepingEncoded()
-                    .responseOf(member, query(authenticator.caller(), read.forLeader(request)))
-                : after(store.readable(false, eventLoop), () -> read.answer(member, request)));
+    return router.run((member, _) ->
+        store.isBehind()
+            ? ReplyDecoder.keepingEncoded()
+                .responseOf(member, query(authenticator.caller(), read.forLeader(request)))
+            : after(store.readable(false, eventLoop), () -> read.answer(member, request)));
   }
 
   /**
@@ -66,24 +59,19 @@ final class LinearizableQueryExecutor {
    * but users must still be able to log in there for serializable reads and watches. These queries
    * therefore wait only for this cluster's latest state, which may be behind that of the primary.
    */
-  <Q, A> CompletableFuture<A> ask(MethodDescriptor<Q, A> method, Q request, Query<Q, A> look) {
-    return askAsync(method, request, member -> look.answer(member, request));
+  <Q, A> CompletableFuture<A> ask(Q request, Query<Q, A> look) {
+    return askAsync(member -> look.answer(member, request));
   }
 
   /** Like {@link #ask}. The function runs on the event loop, so it must not block. */
-  <Q, A> CompletableFuture<A> askAsync(
-      MethodDescriptor<Q, A> method, Q request, Function<MemberView, CompletableFuture<A>> answer) {
+  <A> CompletableFuture<A> askAsync(Function<MemberView, CompletableFuture<A>> answer) {
     var _ = self.present();
-    return router.run(
-        Route.Need.READ,
-        method,
-        request,
-        (member, _) ->
-            after(
-                store.isBehind()
-                    ? query(Caller.ANONYMOUS, LeaderQuery.SameUsersAndMembers.as(member, state))
-                    : store.current(false),
-                () -> answer.apply(member)));
+    return router.run((member, _) ->
+        after(
+            store.isBehind()
+                ? query(Caller.ANONYMOUS, LeaderQuery.SameUsersAndMembers.as(member, state))
+                : store.current(false),
+            () -> answer.apply(member)));
   }
 
   private CompletableFuture<CommandResult> query(Caller caller, LeaderQuery query) {

@@ -5,7 +5,6 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
@@ -149,16 +148,10 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     long wanted = EtcdRevisions.fromEtcd(request.getRevision());
     if (request.getRevision() <= 0 || wanted == newest.revision()) {
       sendHash(member, newest, newest.revision(), out);
-    } else if (FeatureLevel.HASHES_BY_REVISION.isActiveAt(member.featureLevel())) {
+    } else {
       BlockingCallRunner.startLong(
           (ServerCallStreamObserver<HashKVResponse>) out,
           () -> sendHash(member, hashAt(wanted), state.revision(), out));
-    } else {
-      out.onError(
-          Status.OUT_OF_RANGE
-              .withDescription(
-                  "etcdserver: until all members are upgraded, only the newest revision has a hash: omit the revision")
-              .asRuntimeException());
     }
   }
 

@@ -1,7 +1,5 @@
 package sys.storage.raft.node.etcd;
 
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.channel.EventLoopGroup;
@@ -18,9 +16,7 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.fairness.Limit;
@@ -47,7 +43,7 @@ public final class PrivateEtcdServer implements AutoCloseable {
   public PrivateEtcdServer(ReadableState state, Store store) {
     var tokens = new Tokens(() -> state.secret().keyPrefix(), System::currentTimeMillis);
     var authenticator = new CallerAuthenticator(state, tokens, Optional.empty());
-    data = new DataServices(state, store, new NoRelay(), authenticator, OPTIONS, loop);
+    data = new DataServices(state, store, authenticator, OPTIONS, loop);
     List<ServerServiceDefinition> services = data.guardedWith();
     server =
         new EtcdServer(
@@ -91,17 +87,5 @@ public final class PrivateEtcdServer implements AutoCloseable {
   public void close() {
     data.watches.close();
     var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
-  }
-
-  private static final class NoRelay implements CallRelay {
-
-    @Override
-    public <Q, A> CompletableFuture<A> forward(
-        MethodDescriptor<Q, A> method, Q request, MemberId leader, Metadata headers) {
-      return CompletableFuture.failedFuture(EtcdErrors.noLeader());
-    }
-
-    @Override
-    public void close() {}
   }
 }

@@ -28,10 +28,7 @@ final class QuotaService extends QuotaGrpc.QuotaImplBase {
   public void setQuota(SetQuotaRequest request, StreamObserver<SetQuotaResponse> out) {
     EtcdRequestRouter.respond(
         commands.submit(
-            QuotaGrpc.getSetQuotaMethod(),
-            EtcdCommand.Kind.SET_QUOTA,
-            request,
-            ReplyDecoder.parsing(SetQuotaResponse.parser())),
+            EtcdCommand.Kind.SET_QUOTA, request, ReplyDecoder.parsing(SetQuotaResponse.parser())),
         out);
   }
 

@@ -156,7 +156,7 @@ public final class StoreCalls implements AutoCloseable {
       return "give the password (--user) or the certificate (--cert) of a user with the role root";
     }
     if (failure.isUnimplemented()) {
-      return "this command needs a member of RaftCluster that is newer than 0.4.0";
+      return "this command needs a member of RaftCluster 0.6.0 or later";
     }
     if (failure.says("space exceeded")) {
       return "make room first, with the help of raft-node usage";

@@ -151,7 +151,7 @@ public final class RequestAuth {
   }
 
   private Credentials ofConnection(Request request) {
-    // The connection of a forwarded request is the forwarding member's, not the user's.
+    // A member that asks for the viewer of its page does not lend the viewer its own identity.
     if (request.getHeaders().contains(KvHeaders.FORWARDED)) {
       return new Credentials.None();
     }
@@ -228,25 +228,6 @@ public final class RequestAuth {
       return true;
     } catch (EtcdFailure _) {
       return false;
-    }
-  }
-
-  /**
-   * Returns the {@code Authorization} header for a request that is forwarded to the leader. The
-   * header carries a newly signed token instead of the client's credentials. The client's own token
-   * is not passed on because the leader might consider it expired: each use extends a token's
-   * lifetime, but the other members learn of that only later.
-   */
-  public Optional<String> authorization(Context ctx) {
-    Optional<String> shown = RequestParser.header(ctx, "Authorization");
-    Accounts accounts = state.rights().accounts();
-    try {
-      Caller caller = caller(ctx);
-      return caller.equals(Caller.ANONYMOUS)
-          ? shown
-          : Optional.of(Credentials.BEARER + tokens.sign(accounts, caller));
-    } catch (EtcdFailure unknown) {
-      return shown; // This member may lag, so the leader may still accept these credentials.
     }
   }
 

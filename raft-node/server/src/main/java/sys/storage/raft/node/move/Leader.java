@@ -11,7 +11,6 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.voters.Steps.Failure;
 import sys.storage.raft.node.voters.Steps.NotYet;
@@ -56,13 +55,6 @@ record Leader(NodeStatus status, EtcdMoveApi api) {
   }
 
   EtcdCheckResult check() throws Failure, NotYet {
-    if (status
-        .featureLevel()
-        .filter(it -> FeatureLevel.ETCD_FINDINGS.isActiveAt(it.highest()))
-        .isEmpty()) {
-      throw new Failure(
-          "the leader runs a release that cannot check etcd: upgrade all members first");
-    }
     return result(api.checkEtcd());
   }
 

@@ -7,11 +7,9 @@ import java.io.InputStreamReader;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import sys.storage.raft.client.Json;
-import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.kv.KvHeaders;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.jetty.NodeHttpClient;
@@ -23,8 +21,6 @@ final class MemberEventStreamClient {
   /** A stream is reopened after this long, because the web page may have been closed meanwhile. */
   private static final Duration LONGEST = Duration.ofMinutes(1);
 
-  private static final Duration STATUS_TIME = Duration.ofSeconds(2);
-  private static final int MAX_STATUS_BYTES = 1 << 20;
   private static final int OK = 200;
   private static final String DATA = "data: ";
 
@@ -39,8 +35,7 @@ final class MemberEventStreamClient {
   }
 
   /**
-   * Passes on a member's reports until its stream ends. A member of an earlier release has no
-   * stream, so its status is requested once instead.
+   * Passes on a member's reports until its stream ends.
    *
    * @return false if the member does not respond
    */
@@ -60,7 +55,7 @@ final class MemberEventStreamClient {
     } catch (IOException e) {
       return true; // The next call shows whether the member is still reachable.
     }
-    return askOnce(client.resolve("/status"), taker);
+    return false;
   }
 
   private static void pass(InputStream body, Consumer<MemberObservation> taker) throws IOException {
@@ -71,20 +66,6 @@ final class MemberEventStreamClient {
           taker.accept(MemberObservation.of(Json.read(event, MemberEvent.class)));
         }
       }
-    }
-  }
-
-  private boolean askOnce(URI status, Consumer<MemberObservation> taker)
-      throws InterruptedException {
-    try {
-      NodeHttpClient.Answer answer = calls.get(status, headers, STATUS_TIME);
-      try (InputStream body = answer.body()) {
-        NodeStatus told = Json.read(body.readNBytes(MAX_STATUS_BYTES), NodeStatus.class);
-        taker.accept(new MemberObservation(told, List.of(), List.of()));
-        return true;
-      }
-    } catch (IOException e) {
-      return false;
     }
   }
 }

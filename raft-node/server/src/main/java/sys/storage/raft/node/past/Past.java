@@ -118,9 +118,6 @@ public final class Past {
     var query =
         new ChangeQuery(prefix, true, new Moment.Revision(after), new Moment.Revision(until));
     LocateResponse found = locateCurrent(query.until());
-    if (found.getRecognition() == LocateResponse.Recognition.UNSUPPORTED) {
-      throw new IOException("--changes and --undo need members that are newer than 0.5.0");
-    }
     var gaps = new ArrayList<String>();
     var listener =
         new ChangeQuery.Listener() {

@@ -7,7 +7,6 @@ import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.http.StartupGate;
 import sys.storage.raft.node.member.MemberView;
-import sys.storage.raft.node.store.Route;
 import sys.storage.raft.node.store.Store;
 
 /** Opens the {@link StartupGate} when the member has the state that its cluster has. */
@@ -78,21 +77,12 @@ final class CatchUp implements AutoCloseable {
       boolean overdue = now - advancedNanos > patienceNanos || now - replayedNanos > LONGEST_NANOS;
       if (!removed && applied < Math.min(ownLog, status.commitIndex())) {
         replayedNanos = now;
-      } else if (removed || overdue || isCurrent(status)) {
+      } else if (removed || overdue || (store.route().isOpen() && store.isCurrent())) {
         gate.open();
         return;
       }
       Thread.sleep(LOOK_MILLIS);
     }
-  }
-
-  private boolean isCurrent(CoreStatus status) throws InterruptedException {
-    return switch (store.route(Route.Need.READ)) {
-      case Route.Local _, Route.Linked _ -> store.isCurrent();
-      // Such a leader gives no read index, so its commit index has to do.
-      case Route.EarlierRelease _ -> status.appliedIndex() >= status.commitIndex();
-      case Route.Unreachable _ -> false;
-    };
   }
 
   @Override

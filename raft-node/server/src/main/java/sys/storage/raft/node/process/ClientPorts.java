@@ -5,8 +5,6 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 import sys.storage.raft.node.api.ApiPort;
 import sys.storage.raft.node.api.ShutdownDrain;
-import sys.storage.raft.node.earlierrelease.GrpcLeaderForwarder;
-import sys.storage.raft.node.earlierrelease.HttpLeaderForwarder;
 import sys.storage.raft.node.etcd.EtcdPort;
 import sys.storage.raft.node.etcd.MetricsPort;
 import sys.storage.raft.node.etcd.PortBinding;
@@ -45,7 +43,6 @@ record ClientPorts(
         new ApiPort(
             context,
             engine.calls,
-            new HttpLeaderForwarder(engine.calls, engine.store),
             feed,
             drain,
             settings.readReplica,
@@ -57,7 +54,6 @@ record ClientPorts(
             : Optional.of(
                 EtcdPort.open(
                     context,
-                    new GrpcLeaderForwarder(engine.store, engine.addresses, context.tls()),
                     new EtcdPort.Options(
                         settings.connectionsPerClient,
                         settings.maxTxnOps,

@@ -16,7 +16,6 @@ import java.util.function.Function;
 import org.eclipse.jetty.websocket.api.Callback;
 import org.eclipse.jetty.websocket.api.Session;
 import sys.storage.raft.client.Consistency;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.client.stream.StreamCodec;
 import sys.storage.raft.client.stream.StreamRecord;
 import sys.storage.raft.client.stream.StreamReply;
@@ -52,7 +51,6 @@ import sys.storage.raft.node.state.command.OutcomeCodec;
 import sys.storage.raft.node.state.command.Value;
 import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.state.read.StateReadResult;
-import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.StreamMetrics;
 import sys.storage.raft.node.telemetry.StreamMetrics.Method;
 import sys.storage.raft.node.threads.SharedThread;
@@ -287,22 +285,12 @@ final class StreamConnection {
     }
     if (retry.isPresent()) {
       var origin = new CommandWithCaller.Origin(user.address(), memory.limits().sessions());
-      named = CommandWithCaller.from(origin, state.featureLevel(), named);
+      named = CommandWithCaller.from(origin, named);
     }
     var _ =
         router
             .execute(named)
-            .thenAccept(result -> {
-              written(member, asked, result);
-              if (retry.isEmpty()
-                  && !FeatureLevel.LEADER_LINK.isActiveAt(member.featureLevel())
-                  && router instanceof StreamRouter.Redirecting(Store store)) {
-                // Send the new commit index to the followers soon. A write without a session
-                // may have been forwarded by a follower, which answers its client only after it
-                // learns that the write is committed.
-                store.local().tellCommitted();
-              }
-            })
+            .thenAccept(result -> written(member, asked, result))
             .exceptionally(failure -> failed(asked, failure));
   }
 
@@ -377,10 +365,7 @@ final class StreamConnection {
   private void found(PendingRequest asked, Key key, Function<KeyValue, byte[]> payload) {
     Optional<String> refusal = user.refusal(key);
     if (refusal.isPresent()) {
-      // The refusal still carries the applied index, because followers of earlier releases send
-      // reads without credentials just to learn that index. The index is not secret.
-      byte[] text = refusal.get().getBytes(StandardCharsets.UTF_8);
-      answer(asked, new StreamReply(asked.id(), Status.FORBIDDEN, 0, state.appliedIndex(), text));
+      error(asked, Status.FORBIDDEN, refusal.get());
       return;
     }
     answers.awaitRoom();

@@ -108,8 +108,8 @@ public final class StreamRoute implements Drainable {
               forwards ? forwarding : new StreamRouter.Redirecting(forwarding.store());
           if (forwards) {
             response.setAcceptedSubProtocol(StreamCodec.FORWARDING);
-          } else if (request.hasSubProtocol(StreamCodec.WITH_READS)) {
-            response.setAcceptedSubProtocol(StreamCodec.WITH_READS);
+          } else if (request.hasSubProtocol(StreamCodec.REDIRECTING)) {
+            response.setAcceptedSubProtocol(StreamCodec.REDIRECTING);
           }
           return new StreamWebSocketListener(
               session ->

@@ -35,8 +35,8 @@ final class DuplicateMemberDetector {
     /**
      * Describes a new connection.
      *
-     * @param process the id from {@link HandshakeHeaders#PROCESS}; empty for an earlier release
-     * @param promisedNanos see {@link HandshakeHeaders#PROMISED}; 0 for an earlier release
+     * @param process the id from {@link HandshakeHeaders#PROCESS}
+     * @param promisedNanos see {@link HandshakeHeaders#PROMISED}
      */
     Caller(String member, String process, String address, long promisedNanos) {
       this.member = member;

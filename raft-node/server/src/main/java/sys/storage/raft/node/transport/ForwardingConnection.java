@@ -128,11 +128,6 @@ public final class ForwardingConnection extends PongListener implements LeaderAc
     }
   }
 
-  @Override
-  public int highestLevel() {
-    return connection.join().highestLevel();
-  }
-
   /** Sets the connection over which requests are sent from now on. */
   void opened(PeerConnector.Connection by) {
     connection.complete(by);

@@ -13,26 +13,21 @@ final class HandshakeHeaders {
 
   /**
    * The Kubernetes namespace in which the node runs, or an empty value if that is unknown. See
-   * {@link CopiedMemberGuard}. Earlier releases do not send this header.
+   * {@link CopiedMemberGuard}.
    */
   static final String PLACE = "X-Raft-Place";
 
-  /**
-   * A random id that the process generates at startup. Earlier releases do not send this header.
-   */
+  /** A random id that the process generates at startup. */
   static final String PROCESS = "X-Raft-Process";
 
   /**
    * How long the connecting member promises not to vote for another candidate after it has received
    * a heartbeat. The leader's lease relies on this promise, which applies to every heartbeat
-   * response on the connection. Earlier releases do not send this header.
+   * response on the connection.
    */
   static final String PROMISED = "X-Raft-Election-Timeout-Nanos";
 
-  /**
-   * A response header with the highest feature level that the member supports. Releases before
-   * level 11 do not send this header.
-   */
+  /** A response header with the highest feature level that the member supports. */
   static final String HIGHEST_LEVEL = "X-Raft-Highest-Level";
 
   /** A response header with the reason why the connection is refused. */
@@ -47,16 +42,10 @@ final class HandshakeHeaders {
   /** A response header that is present if the member refuses peers without a proof. */
   static final String PROOF_REQUIRED = "X-Raft-Proof-Required";
 
-  /**
-   * A response header that is present if the member accepts WebSocket frames without a mask.
-   * Releases before 0.3.0 do not send this header.
-   */
+  /** Tells a caller of 0.6.0 to send WebSocket frames without a mask, as later ones always do. */
   static final String MASK_OPTIONAL = "X-Raft-Mask-Optional";
 
-  /**
-   * Present in a request if the caller pings even an idle connection, and in a response if the
-   * listener sends receipts; see {@link SilenceWatch}. Releases up to 0.3.0 do neither.
-   */
+  /** Tells a peer of 0.6.0 that this side pings or sends receipts; see {@link SilenceWatch}. */
   static final String KEEPS_ALIVE = "X-Raft-Keeps-Alive";
 
   private HandshakeHeaders() {}

@@ -5,24 +5,21 @@ import java.util.Objects;
 import java.util.Optional;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.client.Response;
-import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.websocket.client.JettyUpgradeListener;
+import sys.storage.raft.client.settings.FeatureLevel;
 
 /** Captures a peer's response to a WebSocket upgrade, including a refusal. */
 final class HandshakeResponse implements JettyUpgradeListener {
 
-  private volatile Optional<String> place = Optional.empty();
+  private volatile String place = "";
   private volatile Optional<String> refusal = Optional.empty();
   private volatile int highestLevel;
-  private volatile boolean notFound;
   private volatile String proof = "";
   private volatile boolean proofRequired;
-  private volatile boolean maskOptional;
-  private volatile boolean sendsReceipts;
 
   @Override
   public void onHandshakeResponse(Request request, Response response) {
-    place = Optional.ofNullable(response.getHeaders().get(HandshakeHeaders.PLACE));
+    place = Objects.requireNonNullElse(response.getHeaders().get(HandshakeHeaders.PLACE), "");
     refusal = Optional.ofNullable(response.getHeaders().get(HandshakeHeaders.REFUSED));
     highestLevel =
         Optional.ofNullable(response.getHeaders().get(HandshakeHeaders.HIGHEST_LEVEL))
@@ -30,22 +27,18 @@ final class HandshakeResponse implements JettyUpgradeListener {
             .orElse(0);
     proof = Objects.requireNonNullElse(response.getHeaders().get(HandshakeHeaders.PROOF), "");
     proofRequired = response.getHeaders().contains(HandshakeHeaders.PROOF_REQUIRED);
-    maskOptional = response.getHeaders().contains(HandshakeHeaders.MASK_OPTIONAL);
-    sendsReceipts = response.getHeaders().contains(HandshakeHeaders.KEEPS_ALIVE);
-    notFound = response.getStatus() == HttpStatus.NOT_FOUND_404;
   }
 
-  /**
-   * Returns the peer's {@link HandshakeHeaders#PLACE} header, or empty if the peer runs an earlier
-   * release that does not send it.
-   */
-  Optional<String> place() {
-    return place;
-  }
-
-  /** Returns {@link HandshakeHeaders#HIGHEST_LEVEL}, or 0 if the peer has not sent it. */
-  int highestLevel() {
-    return highestLevel;
+  /** Returns why this member must not use the connection, if there is a reason. */
+  Optional<String> objection(CopiedMemberGuard locationCheck) {
+    if (highestLevel < FeatureLevel.LOWEST) {
+      return Optional.of(
+          "it runs a release before %s. Upgrade all members to that release first, or stop all of them and start this one"
+              .formatted(FeatureLevel.OLDEST_RELEASE));
+    }
+    // The connection may have reached a process that runs on a copy of the peer's disk, through
+    // the fallback IP address or through a host name in another cluster's DNS.
+    return locationCheck.objection(Optional.of(place));
   }
 
   PeerProof proof(PeerAuthenticator authenticator, PeerAuthenticator.Handshake handshake) {
@@ -53,18 +46,6 @@ final class HandshakeResponse implements JettyUpgradeListener {
       return PeerProof.MISSING;
     }
     return proofRequired ? PeerProof.REQUIRED : PeerProof.GIVEN;
-  }
-
-  boolean isMaskOptional() {
-    return maskOptional;
-  }
-
-  boolean sendsReceipts() {
-    return sendsReceipts;
-  }
-
-  boolean isNotFound() {
-    return notFound;
   }
 
   Optional<String> refusal() {

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import org.eclipse.jetty.io.Connection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.core.configuration.MemberId;
@@ -40,7 +39,6 @@ public final class LeaderLink implements LeaderAccess, AutoCloseable {
 
   private static final class Target {
     private volatile Optional<ForwardingConnection> connection = Optional.empty();
-    private Missing missing = Missing.NOT_CONNECTED;
     private boolean opening;
     private long nextAttemptNanos = System.nanoTime();
 
@@ -55,7 +53,7 @@ public final class LeaderLink implements LeaderAccess, AutoCloseable {
   }
 
   @Override
-  public synchronized Connection to(UUID clusterId, MemberId leader, long inTerm) {
+  public synchronized Optional<LeaderAccess.Link> to(UUID clusterId, MemberId leader, long inTerm) {
     if (inTerm > term) {
       term = inTerm;
       targets.values().forEach(former -> Scheduler.SYSTEM.after(LINGER_NANOS, former::close));
@@ -63,10 +61,10 @@ public final class LeaderLink implements LeaderAccess, AutoCloseable {
     }
     Target target = targets.computeIfAbsent(leader, _ -> new Target());
     if (target.connection.isPresent() && target.connection.get().isOpen()) {
-      return target.connection.get();
+      return Optional.of(target.connection.get());
     }
     startOpening(clusterId, leader, target);
-    return target.missing;
+    return Optional.empty();
   }
 
   private synchronized void startOpening(UUID clusterId, MemberId leader, Target target) {
@@ -84,11 +82,9 @@ public final class LeaderLink implements LeaderAccess, AutoCloseable {
     var fresh =
         new ForwardingConnection(
             leader, account, connector.renewal(), () -> startOpening(clusterId, leader, target));
-    Missing missing = Missing.NOT_CONNECTED;
     try {
       fresh.opened(connector.connect(clusterId, leader, HttpRoute.ASK.path(), fresh));
-    } catch (PeerConnector.UnknownPathException _) {
-      missing = Missing.UNSUPPORTED;
+
     } catch (IOException | RuntimeException e) { // For example, an invalid address.
       log.debug("cannot forward requests to {} on its peer port: {}", leader.name(), e.toString());
     } catch (InterruptedException e) {
@@ -101,7 +97,6 @@ public final class LeaderLink implements LeaderAccess, AutoCloseable {
     }
     synchronized (this) {
       target.opening = false;
-      target.missing = missing;
       if (takesOver && isWanted(target)) {
         target.connection = Optional.of(fresh);
         return;

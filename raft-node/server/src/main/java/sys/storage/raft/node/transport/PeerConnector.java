@@ -19,7 +19,6 @@ import sys.storage.raft.client.tls.MemberCredentials;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.jetty.BudgetedThreadPool;
-import sys.storage.raft.node.jetty.FragmentWriter;
 import sys.storage.raft.node.jetty.InlineClientConnector;
 import sys.storage.raft.node.jetty.SessionWire;
 import sys.storage.raft.node.tls.HttpClients;
@@ -121,8 +120,7 @@ final class PeerConnector implements AutoCloseable {
     URI named = addresses.peer(peer).resolve(path);
     try {
       return connect(clusterId, peer, spoken(named), inbound);
-    } catch (UnknownPathException reached) {
-      throw reached;
+
     } catch (IOException e) {
       tls.ifPresent(node -> node.failed(named));
       Optional<String> address = seen.of(peer).filter(it -> !it.equals(named.getHost()));
@@ -131,8 +129,7 @@ final class PeerConnector implements AutoCloseable {
       }
       try {
         return connectAt(address.get(), clusterId, peer, named, inbound);
-      } catch (UnknownPathException reached) {
-        throw reached;
+
       } catch (IOException again) {
         seen.forget(peer);
         e.addSuppressed(again);
@@ -204,15 +201,13 @@ final class PeerConnector implements AutoCloseable {
     var opening = client.connect(pongs, request, answer);
     try {
       Session session = opening.get(2 * limit.toMillis(), TimeUnit.MILLISECONDS);
-      // The connection may have reached a process that runs on a copy of the peer's disk, through
-      // the fallback IP address or through a host name in another cluster's DNS.
-      Optional<String> objection = locationCheck.objection(answer.place());
+      Optional<String> objection = answer.objection(locationCheck);
       if (objection.isPresent()) {
         session.disconnect();
         throw new IOException(objection.get());
       }
       var connection =
-          new Connection(address, session, pongs, answer, answer.proof(authenticator, handshake));
+          new Connection(address, session, pongs, answer.proof(authenticator, handshake));
       if (!connection.isAdmitted()) {
         session.disconnect();
         throw new IOException(PeerAuthenticator.REFUSAL);
@@ -220,9 +215,6 @@ final class PeerConnector implements AutoCloseable {
       connection.watch.start();
       return connection;
     } catch (ExecutionException e) {
-      if (answer.isNotFound()) {
-        throw new UnknownPathException(address, e);
-      }
       Throwable cause = e.getCause() == null ? e : e.getCause();
       throw new IOException(
           answer.refusal().orElseGet(() -> String.valueOf(cause.getMessage())), cause);
@@ -241,15 +233,6 @@ final class PeerConnector implements AutoCloseable {
     }
   }
 
-  /** The peer has answered that it does not serve the path, as an earlier release may. */
-  static final class UnknownPathException extends IOException {
-    private static final long serialVersionUID = 1;
-
-    private UnknownPathException(URI address, Throwable cause) {
-      super(address + " was not found", cause);
-    }
-  }
-
   /** An open connection. Only one thread may send at a time. */
   final class Connection {
 
@@ -257,26 +240,16 @@ final class PeerConnector implements AutoCloseable {
     private final Session session;
     private final SessionWire wire;
     private final PongListener pongs;
-    private final int highestLevel;
     private final PeerProof proof;
     private final SilenceWatch watch;
-    private final boolean getsReceipts;
 
-    private Connection(
-        URI address,
-        Session session,
-        PongListener pongs,
-        HandshakeResponse answer,
-        PeerProof proof) {
+    private Connection(URI address, Session session, PongListener pongs, PeerProof proof) {
       this.proof = proof;
-      this.highestLevel = answer.highestLevel();
       this.address = address;
       this.session = session;
-      this.wire =
-          answer.isMaskOptional() ? SessionWire.withoutMasks(session) : new SessionWire(session);
+      this.wire = SessionWire.withoutMasks(session);
       this.pongs = pongs;
       this.watch = new SilenceWatch(session, pongs);
-      this.getsReceipts = answer.sendsReceipts();
     }
 
     /** Tells the callback when the frame is written: its buffer may then be used again. */
@@ -293,9 +266,6 @@ final class PeerConnector implements AutoCloseable {
       if (!isAdmitted()) {
         written.fail(new IOException(PeerAuthenticator.REFUSAL));
         return;
-      }
-      if (!getsReceipts && (!last || part.remaining() >= FragmentWriter.FRAGMENT_BYTES)) {
-        watch.expectNoReceipts();
       }
       wire.write(part, last, written);
     }
@@ -328,11 +298,6 @@ final class PeerConnector implements AutoCloseable {
     /** Returns the address, whose scheme shows whether the connection uses TLS. */
     URI address() {
       return address;
-    }
-
-    /** See {@link HandshakeResponse#highestLevel}. */
-    int highestLevel() {
-      return highestLevel;
     }
 
     PeerProof proof() {

@@ -17,7 +17,6 @@ import java.util.function.Consumer;
 import org.eclipse.jetty.websocket.api.Callback;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.message.Message;
@@ -301,10 +300,7 @@ final class PeerLink implements AutoCloseable {
       addToFrame(next, framedChunks);
       inHand++;
     }
-    ByteBuffer encoded =
-        FeatureLevel.COMPRESSED_FRAMES.isActiveAt(connection.get().highestLevel())
-            ? FrameCompression.compress(frame.frame())
-            : frame.frame();
+    ByteBuffer encoded = FrameCompression.compress(frame.frame());
     int bytes = encoded.remaining();
     connection.get().send(encoded);
     lastSentNanos = System.nanoTime();

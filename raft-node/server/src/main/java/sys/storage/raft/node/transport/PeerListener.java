@@ -43,9 +43,6 @@ final class PeerListener {
   /** The idle timeout. It exceeds any pause between the heartbeats and pings of a live peer. */
   private static final Duration IDLE = Duration.ofSeconds(60);
 
-  /** A member of an earlier release may send nothing to its leader while it has no clients. */
-  private static final Duration IDLE_WITHOUT_PINGS = Duration.ofMinutes(15);
-
   private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /** Attribute of a connection: the {@link DuplicateMemberDetector.Caller} at its other end. */
@@ -56,9 +53,6 @@ final class PeerListener {
 
   /** Attribute of a connection: whether its caller has proved the admin secret. */
   private static final String PROVEN = "proven";
-
-  /** Attribute of a connection: whether its caller pings it while it is idle. */
-  private static final String PINGS = "pings";
 
   private final MemberId self;
   private final CopiedMemberGuard locationCheck;
@@ -130,12 +124,7 @@ final class PeerListener {
   }
 
   private void answerAsks(WsConfig ws) {
-    ws.onConnect(asking -> {
-      if (!Objects.requireNonNull(asking.<Boolean>attribute(PINGS))) {
-        asking.session.setIdleTimeout(IDLE_WITHOUT_PINGS);
-      }
-      asking.attribute(FORWARDING, forwarded.accept(asking.session));
-    });
+    ws.onConnect(asking -> asking.attribute(FORWARDING, forwarded.accept(asking.session)));
     ws.onClose(asking ->
         Optional.ofNullable(asking.<ForwardedRequestHandler.Connection>attribute(FORWARDING))
             .ifPresent(ForwardedRequestHandler.Connection::close));
@@ -242,7 +231,6 @@ final class PeerListener {
     OptionalMaskConnection.useFor(ctx.req());
     ctx.header(HandshakeHeaders.MASK_OPTIONAL, "true");
     ctx.header(HandshakeHeaders.KEEPS_ALIVE, "true");
-    ctx.attribute(PINGS, ctx.header(HandshakeHeaders.KEEPS_ALIVE) != null);
   }
 
   /**
@@ -289,8 +277,7 @@ final class PeerListener {
     try {
       return Long.parseLong(header(ctx, HandshakeHeaders.PROMISED));
     } catch (NumberFormatException e) {
-      // The peer has not stated its election timeout, for example because it runs an earlier
-      // release.
+      // Without a promise, the leader has no lease.
       return 0;
     }
   }

@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.admin.AdminSecrets;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.directory.DataDirectory;
@@ -105,10 +104,8 @@ public final class PeerSecretRequirement implements AutoCloseable {
     }
     CoreStatus status = member.get().status();
     Set<MemberId> members = status.configuration().members();
-    // Below this level, a member may still return to an earlier release. A joining member knows
-    // neither the level nor all members yet, and therefore follows its leader's decision.
-    if (!FeatureLevel.PEER_SECRET.isActiveAt(member.get().state().featureLevel())
-        || !members.contains(node.self())) {
+    // A joining member does not know all members yet, and therefore follows its leader's decision.
+    if (!members.contains(node.self())) {
       Optional<MemberId> leader = status.leader().filter(it -> !it.equals(node.self()));
       return leader.isPresent()
           && transport.askForProof(node.clusterId().orElseThrow(), leader.get())

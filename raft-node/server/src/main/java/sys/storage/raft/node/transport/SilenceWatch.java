@@ -25,13 +25,9 @@ final class SilenceWatch {
 
   private static final Duration INTERVAL = Duration.ofMillis(500);
 
-  /** A peer without {@link HandshakeHeaders#KEEPS_ALIVE} is silent while a large frame arrives. */
-  private static final Duration LIMIT_WITHOUT_RECEIPTS = Duration.ofSeconds(10);
-
   private final Session session;
   private final Connection socket;
   private final PongListener listener;
-  private volatile Duration leastLimit = Duration.ZERO;
   private volatile Optional<String> verdict = Optional.empty();
   private Future<?> lastPing = CompletableFuture.allOf();
   private Duration silence = Duration.ZERO;
@@ -51,10 +47,6 @@ final class SilenceWatch {
     PeriodicCheck.whileTrue(INTERVAL, this::look);
   }
 
-  void expectNoReceipts() {
-    leastLimit = LIMIT_WITHOUT_RECEIPTS;
-  }
-
   /** Returns why this watch has closed the connection, if it has. */
   Optional<String> verdict() {
     return verdict;
@@ -69,7 +61,7 @@ final class SilenceWatch {
     // Counting intervals keeps a pause of this process from being blamed on the peer.
     silence = bytes == bytesBefore ? silence.plus(INTERVAL) : Duration.ZERO;
     bytesBefore = bytes;
-    if (silence.compareTo(listener.silenceLimit()) >= 0 && silence.compareTo(leastLimit) >= 0) {
+    if (silence.compareTo(listener.silenceLimit()) >= 0) {
       // Closing fails all pending requests, which can take long.
       Thread.startVirtualThread(UncaughtErrors.reporting(this::giveUp));
       return false;

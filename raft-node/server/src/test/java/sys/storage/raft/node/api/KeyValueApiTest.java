@@ -96,9 +96,6 @@ class KeyValueApiTest extends SharedCluster {
 
     assertThat(response.statusCode()).isEqualTo(421);
     assertThat(json(response).path("leader").asText()).isEqualTo(leader);
-    assertThat(Http.put(follower("/kv/k"), "v", "X-Raft-Forwarded", "n9").statusCode())
-        .as("a forwarded request is not forwarded again")
-        .isEqualTo(421);
   }
 
   @Test

@@ -10,16 +10,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import sys.storage.raft.client.admin.AdminRequest;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.state.read.StateHash;
 import sys.storage.raft.node.testing.Http;
-import sys.storage.raft.node.testing.PeerProxy;
 import sys.storage.raft.node.testing.TestCluster;
 import sys.storage.raft.node.testing.Values;
 
@@ -51,15 +48,6 @@ class CompressedCatchUpTest {
   @EnumSource
   void aLearnerReceivesJsonInAtMostHalfOfItsBytes(Source source) throws Exception {
     assertThat(bytesOfCatchUp(source)).isBetween(TOTAL_BYTES / 10, TOTAL_BYTES / 2);
-  }
-
-  @Test
-  void aLearnerOfAnEarlierReleaseReceivesPlainFrames() throws Exception {
-    try (var proxy = new PeerProxy(FeatureLevel.COMPRESSED_FRAMES.number() - 1)) {
-      cluster.addresses().connectThrough(proxy);
-
-      assertThat(bytesOfCatchUp(Source.SNAPSHOT)).isGreaterThan(TOTAL_BYTES);
-    }
   }
 
   private long bytesOfCatchUp(Source source) throws Exception {

@@ -1,7 +1,6 @@
 package sys.storage.raft.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static sys.storage.harness.patience.Eventually.await;
 import static sys.storage.raft.node.testing.TestCluster.PATIENCE;
 import static sys.storage.raft.node.testing.TestCluster.ok;
@@ -13,20 +12,21 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.member.MemberOptions;
-import sys.storage.raft.node.state.command.Value;
 import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.testing.EarlierRelease;
-import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.Http;
+import sys.storage.raft.node.testing.PeerProxy;
 import sys.storage.raft.node.testing.TestCluster;
 
 /** The end of a rolling update: the level rises when the last member has the new release. */
 class FeatureLevelTest {
 
+  private static final int LOWEST = FeatureLevel.LOWEST;
   private static final int HIGHEST = FeatureLevel.HIGHEST;
 
   @Test
@@ -41,12 +41,13 @@ class FeatureLevelTest {
       TestNode learner = cluster.start("n1");
       var asked = new AtomicInteger();
       HttpServer older =
-          EarlierRelease.adminPort(learner, asked, status -> status.remove("featureLevel"));
+          EarlierRelease.adminPort(
+              learner, asked, status -> status.withObject("/featureLevel").put("highest", LOWEST));
       try {
         cluster.addresses().pretendAdmin("n1", older.getAddress().getPort());
         TestNode leader = cluster.start("n0");
         await().atMost(PATIENCE).until(() -> asked.get() > 2);
-        assertThat(level(leader)).contains(new NodeStatus.FeatureLevel(1, HIGHEST));
+        assertThat(level(leader)).contains(new NodeStatus.FeatureLevel(LOWEST, HIGHEST));
 
         cluster.addresses().pretendAdmin("n1", learner.adminUri().getPort());
         cluster.nodes().forEach(FeatureLevelTest::awaitHighest);
@@ -56,45 +57,38 @@ class FeatureLevelTest {
     }
   }
 
-  /** Members of the release before could not read the command that writes it. */
   @Test
-  void aLongValueWaitsForTheLastMemberOfAnEarlierRelease(@TempDir Path directory) throws Exception {
-    try (var cluster = TestCluster.of(directory, 1, EarlierRelease.withoutLooking())) {
-      cluster.start("n1");
-      cluster.addLearner("n1");
-      cluster.catchUp();
+  void aLeaderTakesNoCommandBelowTheLowestLevel(@TempDir Path directory) throws Exception {
+    try (var cluster = new TestCluster(directory, EarlierRelease.withoutLooking())) {
+      TestNode member = cluster.start("n0");
+      ok(
+          member
+              .admin()
+              .bootstrap(new AdminRequest.Bootstrap(cluster.id(), 1, cluster.member("n0"))));
+      var refused = Http.put(cluster.leader().api().resolve("/kv/k"), "v");
+      assertThat(refused.statusCode()).isEqualTo(503);
+      assertThat(refused.headers().firstValue("X-Raft-Reason"))
+          .contains("the cluster is raising its feature level");
     }
-    try (var cluster = new TestCluster(directory)) {
-      cluster.addresses().serveEtcd();
-      TestNode learner = cluster.start("n1");
-      HttpServer older =
-          EarlierRelease.adminPort(
-              learner,
-              new AtomicInteger(),
-              status ->
-                  status
-                      .withObject("/featureLevel")
-                      .put("highest", FeatureLevel.REPLICATED_SETTINGS.number() - 1));
-      try {
-        cluster.addresses().pretendAdmin("n1", older.getAddress().getPort());
-        TestNode leader = cluster.start("n0");
-        await()
-            .atMost(PATIENCE)
-            .until(() ->
-                level(leader).orElseThrow().present()
-                    == FeatureLevel.REPLICATED_SETTINGS.number() - 1);
-        EtcdClient etcd = cluster.etcd(leader);
-        etcd.put("short", "x".repeat(Value.MAX_BYTES_FOR_ALL));
-        String longest = "x".repeat(Value.MAX_BYTES);
-        assertThatThrownBy(() -> etcd.put("long", longest)).hasMessageContaining("too large");
+  }
 
-        cluster.addresses().pretendAdmin("n1", learner.adminUri().getPort());
-        cluster.nodes().forEach(FeatureLevelTest::awaitHighest);
-        etcd.put("long", longest);
-        assertThat(etcd.get("long").getFirst().getValue().size()).isEqualTo(Value.MAX_BYTES);
-      } finally {
-        older.stop(0);
-      }
+  @Test
+  void aPeerOfAnOlderReleaseIsSentNothingUntilItIsUpgraded(@TempDir Path directory)
+      throws Exception {
+    try (var proxy = new PeerProxy();
+        var cluster = new TestCluster(directory)) {
+      proxy.pretendLevel(LOWEST - 1);
+      cluster.addresses().connectThrough(proxy);
+      cluster.grow(1);
+      TestNode learner = cluster.start("n1");
+      cluster.addLearner("n1");
+      await()
+          .atMost(PATIENCE)
+          .until(() -> cluster.leader().process().transport().counters().droppedMessages() > 0);
+      assertThat(learner.process().transport().counters().receivedBytes()).isZero();
+
+      proxy.pretendLevel(LOWEST);
+      awaitHighest(learner);
     }
   }
 

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.patience.Patience;
 import sys.storage.harness.patience.SpeedLimits;
 import sys.storage.raft.client.admin.AdminRequest;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.testing.PeerProxy;
@@ -40,7 +39,7 @@ class SlowCatchUpTest {
   private static final Duration ROUND_TRIP = Duration.ofMillis(40);
 
   @AutoClose private final SpeedLimits speed = new SpeedLimits();
-  private final PeerProxy proxy = new PeerProxy(FeatureLevel.HIGHEST);
+  private final PeerProxy proxy = new PeerProxy();
   private final Random random = new Random(1);
   private final TestCluster cluster;
 

@@ -28,10 +28,8 @@ import sys.storage.raft.etcd.api.AuthDisableRequest;
 import sys.storage.raft.etcd.api.AuthEnableRequest;
 import sys.storage.raft.etcd.api.AuthRoleAddRequest;
 import sys.storage.raft.etcd.api.AuthRoleRevokePermissionRequest;
-import sys.storage.raft.etcd.api.AuthUserAddRequest;
 import sys.storage.raft.etcd.api.AuthUserChangePasswordRequest;
 import sys.storage.raft.etcd.api.AuthUserDeleteRequest;
-import sys.storage.raft.etcd.api.AuthUserGrantRoleRequest;
 import sys.storage.raft.etcd.api.AuthUserRevokeRoleRequest;
 import sys.storage.raft.etcd.api.ElectionGrpc;
 import sys.storage.raft.etcd.api.KVGrpc;
@@ -129,21 +127,6 @@ class ChangedAccountsTest {
           .hasMessageContaining("hashedPassword must be");
     }
     assertThat(logsIn("first")).isTrue();
-  }
-
-  @Test
-  void aMemberOfAnEarlierReleaseRelaysOnlyAWellFormedHash() throws Exception {
-    AuthClient relay = root.withHeader("raft-forwarded", "n1");
-    user = "relayed";
-    relay.send(
-        AuthUserAddRequest.newBuilder().setName(user).setHashedPassword(AuthClient.hash("added")));
-    relay.send(AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole("root"));
-    assertThat(logsIn("added")).isTrue();
-
-    relay.send(change().setHashedPassword(AuthClient.hash("changed")));
-    assertThatThrownBy(() -> relay.send(change().setHashedPassword("$2a$")))
-        .hasMessageContaining("hashedPassword must be");
-    assertThat(logsIn("changed")).isTrue();
   }
 
   @Test

@@ -65,7 +65,6 @@ class EtcdFollowerTest {
               PutRequest.newBuilder().setKey(bytes("own")).setValue(bytes("" + i)).build());
       assertThat(client.keys.range(here).getKvs(0).getValue()).isEqualTo(bytes("" + i));
       assertThat(put.getHeader().getMemberId()).isEqualTo(status.getHeader().getMemberId());
-      assertThat(put.getHeader().getExecutedIndex()).as("for members alone").isZero();
     }
     long revision = client.put("own", "last");
     assertThat(

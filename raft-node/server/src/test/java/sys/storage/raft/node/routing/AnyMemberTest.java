@@ -6,7 +6,6 @@ import static sys.storage.harness.patience.Eventually.await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -18,9 +17,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.routing.RequestScript.Receiver;
@@ -91,24 +87,6 @@ class AnyMemberTest {
             }
             return result;
           });
-    }
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {7, 10})
-  @Tag("long")
-  void aFollowerOfAnEarlierReleaseAnswersAsALeader(int level, @TempDir Path directory)
-      throws Exception {
-    // If the leader offers no link, a follower refuses these requests or cannot confirm its state.
-    Set<String> needLink =
-        FeatureLevel.LEADER_LINK.isActiveAt(level)
-            ? Set.of()
-            : Set.of("STREAM", "STANDBY_LOG", "STANDBY_SNAPSHOT", "STANDBY_HAND_OVER", "Snapshot");
-    try (var cluster = new ProxiedCluster(directory, level)) {
-      assertAsAtLeader(
-          cluster,
-          (name, request) ->
-              request.sendTo(needLink.contains(name) ? cluster.leader : cluster.follower));
     }
   }
 

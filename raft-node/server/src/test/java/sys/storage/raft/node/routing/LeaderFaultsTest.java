@@ -26,7 +26,6 @@ import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.FaultRequest;
 import sys.storage.raft.client.admin.FaultRule;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.KeyValue;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.testing.EtcdClient;
@@ -45,8 +44,7 @@ class LeaderFaultsTest {
   @Test
   void aPutWithoutContentTypeStoresItsValueAcrossLeaderChanges(@TempDir Path directory)
       throws Exception {
-    try (var cluster =
-        new ProxiedCluster(directory, FeatureLevel.HIGHEST, 3, TestNode.patientOptions())) {
+    try (var cluster = new ProxiedCluster(directory, 3, TestNode.patientOptions())) {
       List<TestNode> voters = cluster.members.nodes();
       cluster.addRemovedMember();
       for (TestNode next : voters) {
@@ -94,9 +92,7 @@ class LeaderFaultsTest {
   @EnumSource
   void aFollowerNeedsOnlyTheLeadersPeerPort(ClientPorts ports, @TempDir Path directory)
       throws Exception {
-    try (var cluster =
-            new ProxiedCluster(
-                directory.resolve("own"), FeatureLevel.HIGHEST, 3, TestNode.patientOptions());
+    try (var cluster = new ProxiedCluster(directory.resolve("own"), 3, TestNode.patientOptions());
         var other = new TestCluster(directory.resolve("other")).distinct();
         var silent = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
       switch (ports) {
@@ -149,7 +145,7 @@ class LeaderFaultsTest {
 
   @Test
   void aLeaseExpiresAtALeaderWithoutClientPorts(@TempDir Path directory) throws Exception {
-    try (var cluster = new ProxiedCluster(directory, FeatureLevel.HIGHEST, 2, TestNode.options())) {
+    try (var cluster = new ProxiedCluster(directory, 2, TestNode.options())) {
       moveClientPorts(cluster, FreePorts.next(), FreePorts.next());
       EtcdClient follower = cluster.members.etcd(cluster.follower);
       succeed(follower, "LeaseGrant ID: 7 TTL: 1");
@@ -185,7 +181,7 @@ class LeaderFaultsTest {
   @Test
   void waitsForAFrozenLeaderEndWithItsTermAndNoWriteIsRepeated(@TempDir Path directory)
       throws Exception {
-    try (var cluster = new ProxiedCluster(directory, FeatureLevel.HIGHEST, 3, TestNode.options())) {
+    try (var cluster = new ProxiedCluster(directory, 3, TestNode.options())) {
       TestNode frozen = cluster.members.leader();
       TestNode member = cluster.members.follower();
       EtcdClient leader = cluster.members.etcd(frozen);

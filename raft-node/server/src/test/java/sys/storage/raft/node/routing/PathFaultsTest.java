@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.ProxiedCluster;
@@ -26,8 +25,7 @@ class PathFaultsTest {
 
   @Test
   void readsAndRenewalsMoveToANewLinkAndWritesDoNot(@TempDir Path directory) throws Exception {
-    try (var cluster =
-        new ProxiedCluster(directory, FeatureLevel.HIGHEST, 3, TestNode.patientOptions())) {
+    try (var cluster = new ProxiedCluster(directory, 3, TestNode.patientOptions())) {
       EtcdClient follower = cluster.members.etcd(cluster.follower);
       assertThat(call(follower, "LeaseGrant ID: 7 TTL: 600")).startsWith("OK");
 
@@ -51,7 +49,7 @@ class PathFaultsTest {
   @ParameterizedTest
   @EnumSource
   void aRenewedLeaseOfFiveSecondsSurvives(Fault fault, @TempDir Path directory) throws Exception {
-    try (var cluster = new ProxiedCluster(directory, FeatureLevel.HIGHEST, 3, TestNode.options())) {
+    try (var cluster = new ProxiedCluster(directory, 3, TestNode.options())) {
       TestNode member = cluster.members.follower();
       EtcdClient follower = cluster.members.etcd(member);
       assertThat(call(follower, "LeaseGrant ID: 7 TTL: 5")).startsWith("OK");
@@ -77,8 +75,7 @@ class PathFaultsTest {
   @Tag("long")
   @Test
   void aLargeValueCrossesANarrowPathInBothDirections(@TempDir Path directory) throws Exception {
-    try (var cluster =
-        new ProxiedCluster(directory, FeatureLevel.HIGHEST, 3, TestNode.patientOptions())) {
+    try (var cluster = new ProxiedCluster(directory, 3, TestNode.patientOptions())) {
       EtcdClient follower = cluster.members.etcd(cluster.follower);
       follower.put("first", "v");
       var value = new byte[1_400_000];

@@ -81,15 +81,6 @@ class StreamTest extends SharedCluster {
         .isEqualTo(new StreamRecord(reply(written, 1).revision(), 2, key("b")));
   }
 
-  /** A client that knows reads learns whether its node does. */
-  @Test
-  void theHandshakeTellsThatReadsAreTaken() throws Exception {
-    try (StreamClient client =
-        StreamClient.connect(TestNode.HTTP, leader(), TestCluster.PATIENCE)) {
-      assertThat(client.takesReads()).isTrue();
-    }
-  }
-
   @Test
   void aRepeatedSequenceIsExecutedOnce() throws Exception {
     Map<Long, StreamReply> replies =
@@ -137,7 +128,6 @@ class StreamTest extends SharedCluster {
     Duration patience = TestCluster.PATIENCE;
     try (StreamClient client =
         StreamClient.connectForwarding(TestNode.HTTP, follower, Optional.empty(), patience)) {
-      assertThat(client.forwards()).isTrue();
       // The follower refuses until it has connected to the leader.
       await()
           .atMost(patience)

@@ -20,7 +20,6 @@ import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.http.RequestId;
 import sys.storage.raft.node.http.RequestLog;
-import sys.storage.raft.node.store.Route;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.Http;
@@ -38,7 +37,7 @@ class RequestIdTest extends SharedCluster {
     Store store = follower().process().store();
     await("the connection to the leader")
         .atMost(TestCluster.PATIENCE)
-        .until(() -> store.route(Route.Need.RENEWAL).isOpen());
+        .until(() -> store.route().isOpen());
   }
 
   @AfterEach

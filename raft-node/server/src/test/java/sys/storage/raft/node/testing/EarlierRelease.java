@@ -17,7 +17,7 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.member.MemberOptions;
 
-/** Holds a cluster's feature level down, as a member of an earlier release does. */
+/** Holds a cluster's feature level down, as a member of the previous release does. */
 public final class EarlierRelease {
   private EarlierRelease() {}
 

@@ -37,7 +37,7 @@ public final class PeerProxy implements AutoCloseable {
   private final Set<Flow> oversized = ConcurrentHashMap.newKeySet();
   private final Map<Flow, Long> unanswered = new ConcurrentHashMap<>();
   private final LongAccumulator longestUnanswered = new LongAccumulator(Math::max, 0);
-  private final int level;
+  private volatile int level = FeatureLevel.HIGHEST;
   private volatile int largestPacketBytes = Integer.MAX_VALUE;
   private Predicate<Flow> held = _ -> false;
   private volatile Function<Flow, Optional<SlowPath>> paths = _ -> Optional.empty();
@@ -55,11 +55,9 @@ public final class PeerProxy implements AutoCloseable {
   /** One direction of a connection. */
   private record Flow(Connection connection, boolean towardCaller) {}
 
-  /**
-   * @param level the proxy answers a link's handshake as a release with this highest level does
-   */
-  public PeerProxy(int level) {
-    this.level = level;
+  /** Makes the members seem to have this highest feature level in their next handshakes. */
+  public void pretendLevel(int highest) {
+    level = highest;
   }
 
   /** Returns a new port that leads to the member's peer port. */
@@ -148,19 +146,11 @@ public final class PeerProxy implements AutoCloseable {
   private TcpProxy.Passage open(Connection connection, Socket target)
       throws IOException, InterruptedException {
     Socket caller = connection.caller();
-    if (connection.isLink() && !FeatureLevel.LEADER_LINK.isActiveAt(level)) {
-      writeHead(caller, "HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
-      throw new EOFException("this release has no links");
-    }
     connections.add(connection);
     awaitPassage(new Flow(connection, false));
     writeHead(target, connection.handshake());
     String response = readHead(target);
-    writeHead(
-        caller,
-        FeatureLevel.FORWARDED_QUERIES.isActiveAt(level)
-            ? response
-            : response.replaceAll("(?i)X-Raft-Highest-Level:.*\r\n", ""));
+    writeHead(caller, response.replaceAll("(?i)(X-Raft-Highest-Level: ).*", "$1" + level));
     return (towardCaller, bytes, inFlight) ->
         carry(new Flow(connection, towardCaller), bytes, inFlight);
   }

@@ -4,7 +4,6 @@ import static sys.storage.harness.patience.Eventually.await;
 import static sys.storage.raft.node.testing.TestCluster.PATIENCE;
 import static sys.storage.raft.node.testing.TestCluster.ok;
 
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -12,10 +11,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.AdminRequest;
@@ -35,50 +32,20 @@ public final class ProxiedCluster implements AutoCloseable {
 
   public final TestNode follower;
 
-  private final int level;
-  private final Optional<HttpServer> earlierAdminPort;
-
   /** Starts two voters that keep their leader on a busy machine. */
   public ProxiedCluster(Path directory) throws IOException {
-    this(directory, FeatureLevel.HIGHEST);
+    this(directory, 2, TestNode.patientOptions());
   }
 
-  /** Starts two voters. The leader appears to run a release with the given highest level. */
-  public ProxiedCluster(Path directory, int level) throws IOException {
-    this(directory, level, 2, TestNode.patientOptions());
-  }
-
-  public ProxiedCluster(Path directory, int level, int voters, MemberOptions options)
-      throws IOException {
-    this.level = level;
-    proxy = new PeerProxy(level);
+  public ProxiedCluster(Path directory, int voters, MemberOptions options) throws IOException {
+    proxy = new PeerProxy();
     members = new TestCluster(directory, options).injectingFaults();
     members.addresses().serveEtcd();
     members.addresses().connectThrough(proxy);
     follower = members.start("n1");
-    boolean earlier = level < FeatureLevel.HIGHEST;
-    earlierAdminPort =
-        earlier
-            ? Optional.of(
-                EarlierRelease.adminPort(
-                    follower,
-                    new AtomicInteger(),
-                    status -> status.withObject("/featureLevel").put("highest", level)))
-            : Optional.empty();
-    earlierAdminPort.ifPresent(
-        it -> members.addresses().pretendAdmin("n1", it.getAddress().getPort()));
-    // A leader without other members would raise the level at once.
-    TestNode first =
-        earlier ? members.start("n0", EarlierRelease.withoutLooking()) : members.start("n0");
-    ok(first.admin().bootstrap(new AdminRequest.Bootstrap(members.id(), 1, members.member("n0"))));
+    leader = members.start("n0");
+    ok(leader.admin().bootstrap(new AdminRequest.Bootstrap(members.id(), 1, members.member("n0"))));
     members.addLearner("n1");
-    if (earlier) {
-      // With its configuration in a snapshot, the sole voter leads again without an election
-      // timeout.
-      ok(first.admin().snapshot(new AdminRequest.Snapshot(members.id(), 1)));
-      members.stop("n0");
-    }
-    leader = earlier ? members.start("n0") : first;
     for (int i = 2; i < voters; i++) {
       addLearner("n" + i);
     }
@@ -98,7 +65,8 @@ public final class ProxiedCluster implements AutoCloseable {
     await("the feature level and the etcd port")
         .atMost(PATIENCE)
         .until(() ->
-            ok(member.admin().status(false)).featureLevel().orElseThrow().present() == level
+            ok(member.admin().status(false)).featureLevel().orElseThrow().present()
+                    == FeatureLevel.HIGHEST
                 && member.listensForEtcd());
   }
 
@@ -155,7 +123,6 @@ public final class ProxiedCluster implements AutoCloseable {
   @Override
   public void close() throws IOException {
     proxy.close();
-    earlierAdminPort.ifPresent(it -> it.stop(0));
     members.close();
   }
 }

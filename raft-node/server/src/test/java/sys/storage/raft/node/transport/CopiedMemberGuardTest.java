@@ -18,7 +18,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.core.configuration.MemberId;
@@ -46,9 +45,6 @@ class CopiedMemberGuardTest {
   private final ConcurrentHashMap<MemberId, Integer> ports = new ConcurrentHashMap<>();
   private final List<Peer> peers = new ArrayList<>();
 
-  /** Whether every member names its place. */
-  private final AtomicBoolean allNameTheirs = new AtomicBoolean();
-
   private record Peer(
       MemberId id,
       PeerTransport transport,
@@ -66,8 +62,7 @@ class CopiedMemberGuardTest {
         new PeerTransport(
             new PeerPorts(this::port),
             id,
-            new CopiedMemberGuard(
-                Optional.of(place).filter(known -> !known.isEmpty()), allNameTheirs::get),
+            new CopiedMemberGuard(Optional.of(place).filter(known -> !known.isEmpty())),
             PeerAuthenticator.OPEN,
             300_000_000,
             Optional.empty(),
@@ -139,7 +134,7 @@ class CopiedMemberGuardTest {
             new PeerPorts(this::port),
             new InboundPeerAddressCache(),
             a.id(),
-            new CopiedMemberGuard(Optional.of("default"), allNameTheirs::get),
+            new CopiedMemberGuard(Optional.of("default")),
             PeerAuthenticator.OPEN,
             300_000_000,
             Optional.empty());
@@ -153,19 +148,15 @@ class CopiedMemberGuardTest {
     assertThat(copy.received()).isEmpty();
   }
 
-  /** A rolling update ends with the feature level: a copy of old pods is kept out from then on. */
   @Test
-  void aPeerWithoutAPlaceIsAdmittedUntilAllMembersNameOne() throws Exception {
+  void aPeerThatNamesNoPlaceIsRefused() throws Exception {
     Peer a = member(A, "default");
-    openAsEarlierReleases(a).abort();
-    allNameTheirs.set(true);
-    assertThatThrownBy(() -> openAsEarlierReleases(a)).isInstanceOf(ExecutionException.class);
+    assertThatThrownBy(() -> openWithoutPlace(a)).isInstanceOf(ExecutionException.class);
     assertThat(a.transport().counters().refusedHandshakes()).isEqualTo(1);
   }
 
   @Test
   void aMemberThatCannotKnowItsPlaceIsLetIn() throws IOException {
-    allNameTheirs.set(true);
     Peer a = member(A, "default");
     Peer b = member(B, "");
     awaitMessage(b, a);
@@ -201,7 +192,7 @@ class CopiedMemberGuardTest {
             new PeerPorts(this::port),
             new InboundPeerAddressCache(),
             B,
-            new CopiedMemberGuard(Optional.of("staging"), allNameTheirs::get),
+            new CopiedMemberGuard(Optional.of("staging")),
             PeerAuthenticator.OPEN,
             300_000_000,
             Optional.empty());
@@ -212,7 +203,7 @@ class CopiedMemberGuardTest {
     }
   }
 
-  private static WebSocket openAsEarlierReleases(Peer to) throws Exception {
+  private static WebSocket openWithoutPlace(Peer to) throws Exception {
     return HttpClient.newHttpClient()
         .newWebSocketBuilder()
         .header(HandshakeHeaders.PROTOCOL, Byte.toString(FrameWriter.VERSION))

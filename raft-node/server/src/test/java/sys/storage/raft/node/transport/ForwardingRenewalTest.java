@@ -5,6 +5,7 @@ import static sys.storage.harness.patience.Eventually.await;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,14 +24,13 @@ class ForwardingRenewalTest {
       tls.cluster.grow(2);
       TestNode follower = tls.cluster.follower();
       MemberId leader = tls.cluster.leader().id();
-      Supplier<Object> link =
+      Supplier<Optional<?>> link =
           () -> follower.process().transport().leader().to(TestCluster.ID, leader, 0);
       URI key = follower.api().resolve("/kv/k");
       await()
           .atMost(TestCluster.PATIENCE)
-          .until(() ->
-              tls.put(key, "v").statusCode() < 300 && link.get() instanceof ForwardingConnection);
-      var former = (ForwardingConnection) link.get();
+          .until(() -> tls.put(key, "v").statusCode() < 300 && link.get().isPresent());
+      var former = (ForwardingConnection) link.get().orElseThrow();
 
       tls.give(follower.id().name(), "required");
 

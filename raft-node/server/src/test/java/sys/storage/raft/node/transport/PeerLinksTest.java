@@ -47,7 +47,7 @@ class PeerLinksTest {
     return new PeerTransport(
         new PeerPorts(this::port),
         member,
-        new CopiedMemberGuard(Optional.empty(), () -> true),
+        new CopiedMemberGuard(Optional.empty()),
         PeerAuthenticator.OPEN,
         electionTimeoutNanos,
         Optional.empty(),

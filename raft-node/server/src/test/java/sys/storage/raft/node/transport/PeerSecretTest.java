@@ -173,7 +173,7 @@ class PeerSecretTest {
             cluster.addresses(),
             new InboundPeerAddressCache(),
             new MemberId("caller", UUID.randomUUID()),
-            new CopiedMemberGuard(Optional.empty(), () -> false),
+            new CopiedMemberGuard(Optional.empty()),
             caller,
             0,
             Optional.empty());

@@ -79,7 +79,7 @@ class PeerTlsTest {
         new PeerTransport(
             new PeerPorts(this::port),
             id,
-            new CopiedMemberGuard(Optional.empty(), () -> true),
+            new CopiedMemberGuard(Optional.empty()),
             PeerAuthenticator.OPEN,
             300_000_000,
             Optional.of(tls),

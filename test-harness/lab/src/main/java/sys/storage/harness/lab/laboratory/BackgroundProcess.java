@@ -60,8 +60,7 @@ public final class BackgroundProcess {
   /**
    * Finds the live process that the pid file in {@code directory} names. Falls back to the process
    * that writes to the log, if the operating system reveals it. The fallback covers a missing or
-   * damaged pid file. It also covers a pid file of a build before 0.2.0, whose start time no longer
-   * matches once the wall clock has been set.
+   * damaged pid file.
    */
   public static Optional<BackgroundProcess> find(Path directory, String name) {
     return recorded(directory.resolve(name + ".pid"))

@@ -212,18 +212,6 @@ class ArchitectureTest {
           .because("only the log changes the state, and the APIs have ReadableState");
 
   @ArchTest
-  static final ArchRule onlyTheWiringKnowsTheRelaysForEarlierReleases =
-      noClasses()
-          .that()
-          .resideOutsideOfPackage("..node.earlierrelease..")
-          .and()
-          .doNotHaveSimpleName("ClientPorts")
-          .should()
-          .dependOnClassesThat()
-          .resideInAPackage("..node.earlierrelease..")
-          .because("requests reach a leader of this release only through the store");
-
-  @ArchTest
   static final ArchRule aMemberRunsNoBackupCommand =
       noClasses()
           .that(inModule("raft-node/server"))

@@ -41,14 +41,6 @@ final class LinksTest {
     assertThat(broken).isEmpty();
   }
 
-  /** Installed alerts and the messages of earlier releases cannot follow a page that moves. */
-  @Test
-  void theLinksOfEarlierReleasesStillLeadSomewhere() throws IOException {
-    assertThat(Files.readAllLines(ROOT.resolve("test-harness/released/links.txt")))
-        .isNotEmpty()
-        .allMatch(target -> isThere(ROOT.resolve("README.md"), target));
-  }
-
   @Test
   void everyPageThatTheCodeNamesExists() throws IOException {
     var named = new TreeSet<String>();

@@ -2,7 +2,6 @@ package sys.storage.harness.lab.live;
 
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static sys.storage.harness.patience.Eventually.await;
 
 import io.fabric8.kubernetes.api.model.Condition;
@@ -44,8 +43,6 @@ class UpgradeTest {
   private static final Duration ROLL_OUT = Duration.ofMinutes(2);
 
   private static final String DEFINITION = "manifests/crd/raftclusters.storage.sys.yaml";
-  private static final String GATEWAY =
-      "raft-node/server/src/main/java/sys/storage/raft/node/gateway";
 
   @Test
   void aClusterOfAnEarlierReleaseIsTakenOverUnderLoad(Laboratory laboratory, Clusters clusters)
@@ -112,9 +109,6 @@ class UpgradeTest {
   @Test
   void anArchiveAndAStandbyContinueAcrossTheUpgrade(Laboratory laboratory, Clusters clusters)
       throws IOException {
-    assumeTrue(
-        Files.readString(earlier().resolve(DEFINITION)).contains("replicaOf"),
-        "the earlier release has no standbys");
     Process formerOperator = formerOperator(laboratory, clusters);
     var archive = new BackupVolume(laboratory, clusters, "archived");
     TestCluster primary =
@@ -149,16 +143,19 @@ class UpgradeTest {
     archive.awaitCopyOf(primary);
     long revision = primary.leader().revision();
 
-    assertThat(archive.backups())
+    // The new operator adds a backup for a drill, which must not hide a gap in the log.
+    List<String> own = archive.backups().stream().filter(it -> it.startsWith("archive-")).toList();
+    assertThat(own)
         .as("the earlier release's backup, which the log continues without a gap")
         .hasSize(1);
     var restored = new TestCluster(laboratory, "replayed");
     clusters.afterwards(restored::close);
     String source =
-        "  restoreFrom: {etcdRevision: %d, name: archived-%s, destination: %s}\n"
+        "  restoreFrom: {etcdRevision: %d, name: archived-%s/%s, destination: %s}\n"
             .formatted(
                 revision + 1,
                 primary.cluster().status().clusterId().substring(0, 8),
+                own.getFirst().replace(".snapshot", ""),
                 archive.destination());
     restored
         .cluster()
@@ -179,8 +176,6 @@ class UpgradeTest {
     formerOperator.destroy(); // An operator would not leave the cluster with two releases.
     formerOperator.onExit().join();
     try (var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-      assumeTrue(
-          Files.exists(earlier().resolve(GATEWAY)), "the earlier release has no JSON gateway");
       laboratory
           .kubernetes()
           .apps()

@@ -25,10 +25,9 @@ public record ProcessIdentity(long pid, Start start) {
     record SinceBoot(long ticks, String bootId) implements Start {}
 
     /**
-     * Where there is no {@code /proc}, and in files of builds before 0.2.0: by the wall clock, in
-     * milliseconds since the epoch; 0 where the system does not tell. On Linux this is reckoned
-     * from a boot time that has whole seconds and moves when the clock is set: a process may be
-     * missed after that. Another one that got the pid within the tolerance is taken for it.
+     * Where there is no {@code /proc}: by the wall clock, in milliseconds since the epoch; 0 where
+     * the system does not tell. Another process that got the pid within the tolerance is taken for
+     * it.
      */
     record ByClock(long millis) implements Start {
       private static final long TOLERANCE_MILLIS = 2_000;

@@ -2,6 +2,7 @@ package sys.storage.harness.simulation.node;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.raft.core.configuration.MemberId;
@@ -26,7 +27,7 @@ final class SimulatedLeaderAccess implements LeaderAccess {
   }
 
   @Override
-  public Connection to(UUID clusterId, MemberId leader, long term) {
+  public Optional<LeaderAccess.Link> to(UUID clusterId, MemberId leader, long term) {
     var destination = new Destination(clusterId, leader, term);
     SimulatedLink link = links.get(destination);
     if (link == null || link.isBroken()) {
@@ -34,6 +35,6 @@ final class SimulatedLeaderAccess implements LeaderAccess {
       links.put(destination, link);
       link.open(clusterId);
     }
-    return link.isOpen() ? link : Missing.NOT_CONNECTED;
+    return link.isOpen() ? Optional.of(link) : Optional.empty();
   }
 }

@@ -8,7 +8,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import sys.storage.harness.simulation.choice.Draws;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.store.ForwardedRequest;
 import sys.storage.raft.node.store.ForwardedResponse;
@@ -69,11 +68,6 @@ final class SimulatedLink implements LeaderAccess.Link {
 
   boolean isBroken() {
     return broken;
-  }
-
-  @Override
-  public int highestLevel() {
-    return FeatureLevel.HIGHEST;
   }
 
   @Override

@@ -161,6 +161,12 @@ final class RemoteNode implements AdminApi {
   }
 
   @Override
+  public Answer<AdminResult.Changed> fence(AdminRequest.Fence request) {
+    throw new IllegalStateException(
+        "the simulation has no recovery that leaves members: " + request);
+  }
+
+  @Override
   public Answer<AdminResult.Changed> unsafePeers(AdminRequest.UnsafePeers request) {
     return ask("unsafe/peers", node -> node.membership().impose(request));
   }

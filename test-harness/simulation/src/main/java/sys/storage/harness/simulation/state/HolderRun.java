@@ -191,7 +191,6 @@ final class HolderRun {
     byte[] command =
         CommandWithCaller.from(
             new CommandWithCaller.Origin(address, LIMIT),
-            FeatureLevel.HIGHEST,
             CommandWithCaller.encode(caller, CommandCodec.encode(write)));
     boolean opened =
         OutcomeCodec.decode(execute(Entry.Kind.COMMAND, command)) instanceof Outcome.Done;

@@ -120,12 +120,6 @@ public final class EtcdCheck {
           Finding.BLOCKER,
           "the endpoints lead to another etcd than the one that was copied: correct them");
     }
-    if (!new FindingsLog(cluster).isWritable()) {
-      add(
-          Finding.BLOCKER,
-          "a member of this cluster is down or runs 0.4.0: finish the upgrade, so that the cluster reaches feature level "
-              + FeatureLevel.ETCD_FINDINGS.number());
-    }
     for (String proxy : survey.proxies()) {
       add(
           Finding.BLOCKER,

@@ -11,7 +11,6 @@ import sys.storage.raft.client.admin.EtcdCheckResult;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.remedy.Remedy;
 import sys.storage.raft.node.standby.Confirmations;
 import sys.storage.raft.node.standby.Fencing;
@@ -287,13 +286,6 @@ public final class EtcdReplicator implements AutoCloseable {
 
   private Duration beginLoad(EtcdClient etcd, EtcdClient.Head head)
       throws IOException, InterruptedException {
-    // A standby does not raise its level by itself, but the snapshot does.
-    if (!FeatureLevel.ETCD_PRIMARY.isActiveAt(state.featureLevel())
-        && !cluster.supports(FeatureLevel.ETCD_PRIMARY.number())) {
-      throw new CopyRefused(
-          "following etcd needs feature level %d, but the cluster is at level %d: upgrade all its members"
-              .formatted(FeatureLevel.ETCD_PRIMARY.number(), state.featureLevel()));
-    }
     copier.close();
     preparation.restart();
     check.expire();

@@ -2,7 +2,6 @@ package sys.storage.raft.node.standby.etcd;
 
 import java.io.IOException;
 import java.util.function.UnaryOperator;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.standby.LocalClusterAccess;
 import sys.storage.raft.node.state.lineage.EtcdFindings;
 import sys.storage.raft.node.state.lineage.EtcdSource;
@@ -23,23 +22,14 @@ record FindingsLog(LocalClusterAccess cluster) {
     return cluster.state().lineage().etcdFindings();
   }
 
-  /** Whether all members can execute the command. No switch begins before they can. */
-  boolean isWritable() throws InterruptedException {
-    return FeatureLevel.ETCD_FINDINGS.isActiveAt(cluster.state().featureLevel())
-        || cluster.supports(FeatureLevel.ETCD_FINDINGS.number());
-  }
-
   /**
-   * Commits a change. It does nothing during a rolling update from 0.4.0.
+   * Commits a change.
    *
    * @param seen the source from before the calls to etcd on which the change rests
    * @throws IOException if the copy has changed since, or the outcome is unknown
    */
   void record(EtcdSource seen, UnaryOperator<EtcdFindings> change)
       throws IOException, InterruptedException {
-    if (!isWritable()) {
-      return;
-    }
     EtcdFindings next = change.apply(seen.findings());
     cluster.execute(new StandbyCommand.RecordEtcdFindings(seen.version(), next));
     if (!source().equals(seen.recording(next))) {

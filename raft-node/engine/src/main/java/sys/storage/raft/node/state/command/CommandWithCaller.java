@@ -2,7 +2,6 @@ package sys.storage.raft.node.state.command;
 
 import com.google.common.primitives.Bytes;
 import java.nio.ByteBuffer;
-import sys.storage.raft.client.settings.FeatureLevel;
 
 /**
  * A command of the etcd API or the {@code /kv} API, with its caller. The caller is encoded only
@@ -42,20 +41,18 @@ public record CommandWithCaller(Caller caller, Origin origin, ByteBuffer command
   }
 
   /**
-   * Adds the origin to a command with a session, if all members can read it.
+   * Adds the origin to a command with a session.
    *
    * @param command with its caller, if it has one
    */
-  public static byte[] from(Origin origin, int featureLevel, byte[] command) {
-    return FeatureLevel.HOLDERS.isActiveAt(featureLevel)
-        ? Bytes.concat(
-            new ByteWriter(EXPECTED_BYTES)
-                .octet(WITH_ORIGIN)
-                .text(origin.address())
-                .number(origin.mostSessions())
-                .toBytes(),
-            command)
-        : command;
+  public static byte[] from(Origin origin, byte[] command) {
+    return Bytes.concat(
+        new ByteWriter(EXPECTED_BYTES)
+            .octet(WITH_ORIGIN)
+            .text(origin.address())
+            .number(origin.mostSessions())
+            .toBytes(),
+        command);
   }
 
   /**

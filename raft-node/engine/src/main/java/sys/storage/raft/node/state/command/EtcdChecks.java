@@ -1,7 +1,6 @@
 package sys.storage.raft.node.state.command;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.MessageLite;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -52,19 +51,6 @@ public final class EtcdChecks {
     if (put.getValue().size() > Value.MAX_BYTES) {
       throw new EtcdFailure(Reason.VALUE_TOO_LONG);
     }
-  }
-
-  /** Whether a request writes a value that is too long for members of earlier releases. */
-  public static boolean writesLongValue(MessageLite request) {
-    return switch (request) {
-      case PutRequest put -> put.getValue().size() > Value.MAX_BYTES_FOR_ALL;
-      case TxnRequest txn ->
-          Stream.of(txn.getSuccessList(), txn.getFailureList())
-              .flatMap(List::stream)
-              .map(part -> part.hasRequestTxn() ? part.getRequestTxn() : part.getRequestPut())
-              .anyMatch(EtcdChecks::writesLongValue);
-      default -> false;
-    };
   }
 
   public static void check(DeleteRangeRequest deletion) throws EtcdFailure {

@@ -66,7 +66,7 @@ public sealed interface StandbyCommand {
   record StandbySeen(UUID firstEpoch) implements StandbyCommand {}
 
   /**
-   * Records which standby has contacted the primary. Requires {@link FeatureLevel#KNOWN_STANDBYS}.
+   * Records which standby has contacted the primary.
    *
    * @param standby the id of the standby's cluster
    */

@@ -39,7 +39,7 @@ import sys.storage.raft.node.state.lineage.StandbyCommand;
 import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.state.settings.ReplicatedSettings;
 
-/** The leader proposes nothing from etcd for which the members lack the memory or the release. */
+/** The leader proposes nothing from etcd for which the members lack the memory . */
 class EtcdLimitsTest {
   private static final long CLUSTER = 7;
   private static final Value VALUE = Value.of(new byte[100_000]);
@@ -51,7 +51,6 @@ class EtcdLimitsTest {
   private final List<EtcdClient.Revision> revisions = new ArrayList<>();
   private int keys = KEYS;
   private long memoryLimit = 48 << 20;
-  private int supportedLevel = FeatureLevel.HIGHEST;
   private boolean diskFull;
   private boolean forced;
   private int downloads;
@@ -106,18 +105,6 @@ class EtcdLimitsTest {
   }
 
   @Test
-  void aStandbyOfAnOlderLevelFollowsOnceItsMembersAreUpgraded() throws InterruptedException {
-    keys = 1;
-    supportedLevel = FeatureLevel.ETCD_PRIMARY.number() - 1;
-    follow(supportedLevel);
-    assertRefused("upgrade");
-
-    supportedLevel++;
-    work(5);
-    assertFollowsAfterDownloads(1);
-  }
-
-  @Test
   void aLoadThatKeepsFailingIsRepeatedLessAndLessOften() throws InterruptedException {
     keys = 1;
     diskFull = true;
@@ -134,8 +121,8 @@ class EtcdLimitsTest {
   @Test
   void aForcedSwitchWithoutACopyIsRefused() throws InterruptedException {
     forced = true;
-    supportedLevel = FeatureLevel.ETCD_PRIMARY.number() - 1;
-    follow(supportedLevel);
+    memoryLimit = 20 << 20;
+    follow(FeatureLevel.HIGHEST);
     log.apply(new StandbyCommand.Promote(1));
     work(20);
 
@@ -276,7 +263,7 @@ class EtcdLimitsTest {
 
     @Override
     public boolean supports(int featureLevel) {
-      return featureLevel <= supportedLevel;
+      return true;
     }
 
     @Override
