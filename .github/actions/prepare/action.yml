@@ -1,5 +1,5 @@
 name: Prepare
-description: Installs Go, Python and Node.js, and restores the libraries that earlier runs have downloaded.
+description: Installs Go, Python, Node.js, GCC and Helm, and restores the libraries that earlier runs have downloaded.
 runs:
   using: composite
   steps:
@@ -13,6 +13,15 @@ runs:
     - uses: actions/setup-node@v6
       with:
         node-version: 26
+    # The runner has GCC 13, which refuses C23, and Helm 3, with which HelmTest skips itself.
+    - uses: mamba-org/setup-micromamba@v2
+      id: tools
+      with:
+        environment-name: tools
+        create-args: --channel conda-forge gcc=16 kubernetes-helm=4
+        init-shell: none
+    - run: echo "${{ steps.tools.outputs.environment-path }}/bin" >>"$GITHUB_PATH"
+      shell: bash
     # Jobs fetch different plugins, so each saves a cache of its own. The project's own jars stay out,
     # or a later run could test them instead of its own build.
     - uses: actions/cache@v5
