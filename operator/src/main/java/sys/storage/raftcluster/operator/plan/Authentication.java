@@ -20,6 +20,7 @@ public final class Authentication {
   static Optional<Action> next(Situation situation) {
     return pending(situation)
         .filter(auth -> ownsUsers(situation) && !auth.postponed())
+        .filter(_ -> situation.leader().auth().isPresent())
         .flatMap(auth -> auth.password().asOptional())
         .map(password -> new Action.SetRootPassword(situation.addressee(), password));
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static sys.storage.raft.node.testing.EtcdClient.bytes;
 
 import com.google.api.AnnotationsProto;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -196,6 +197,17 @@ class LimitsTest extends SharedCluster {
         .filter(path -> !path.isEmpty() && !WAITING.contains(method.getBareMethodName()));
   }
 
+  /** A lock or a campaign would wait behind the key of an earlier case. */
+  private void clearQueue(MethodDescriptor<?, ?> method) {
+    if (Set.of("Lock", "Campaign").contains(String.valueOf(method.getBareMethodName()))) {
+      ByteString all = ByteString.copyFrom(new byte[1]);
+      var _ =
+          ours()
+              .keys
+              .deleteRange(DeleteRangeRequest.newBuilder().setKey(all).setRangeEnd(all).build());
+    }
+  }
+
   private HttpResponse<String> post(String path, String json)
       throws IOException, InterruptedException {
     return Http.postJson(URI.create("http://" + cluster().leader().etcd() + path), json);
@@ -209,6 +221,7 @@ class LimitsTest extends SharedCluster {
     var softly = new SoftAssertions();
     for (LimitCases.Case sent :
         (Iterable<LimitCases.Case>) cases.of(emptyRequest(method))::iterator) {
+      clearQueue(method);
       Status status = call(ours(), method, sent.request());
       softly
           .assertThat(status.getCode())
@@ -223,6 +236,7 @@ class LimitsTest extends SharedCluster {
       for (LimitCases.Case sent :
           (Iterable<LimitCases.Case>) cases.of(emptyRequest(method))::iterator) {
 
+        clearQueue(method);
         HttpResponse<String> answer = post(jsonPath(method).get(), LimitCases.json(sent.request()));
         String start = answer.body().substring(0, Math.min(300, answer.body().length()));
         // etcd's locks and elections report their refusals as UNKNOWN, which becomes 500.

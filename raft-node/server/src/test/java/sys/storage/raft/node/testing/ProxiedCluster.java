@@ -61,12 +61,17 @@ public final class ProxiedCluster implements AutoCloseable {
     return learner;
   }
 
+  /** Avoids the admin API, which may begin to require a login while the member catches up. */
   private void awaitServing(TestNode member) {
     await("the feature level and the etcd port")
         .atMost(PATIENCE)
         .until(() ->
-            ok(member.admin().status(false)).featureLevel().orElseThrow().present()
-                    == FeatureLevel.HIGHEST
+            member
+                    .process()
+                    .node()
+                    .view()
+                    .filter(it -> it.featureLevel() == FeatureLevel.HIGHEST)
+                    .isPresent()
                 && member.listensForEtcd());
   }
 
