@@ -266,8 +266,10 @@ public final class WatchMultiplexer implements AutoCloseable {
         send(watcher, batch);
       } else if (batch.kind() == Kind.COMPACTED) {
         cancelCompacted(watcher, batch.next());
+        return;
       } else if (!sendLarge(watcher, kept)) {
         cancelCompacted(watcher, Math.max(state.firstWatched(), watcher.next() + 1));
+        return;
       }
     }
   }
