@@ -92,7 +92,7 @@ public final class Healing {
     return replace(situation, member.claim(), attempt, member.cause());
   }
 
-  /** A lost volume never returns, and the next loss of a Kubernetes node may end the majority. */
+  /** A lost volume never returns, and a second failure could cost the cluster its majority. */
   private static boolean isLostForGood(Situation situation, StrandedMember member) {
     return member.since().isEmpty() && situation.desired().safetyMode() == SafetyMode.SAFE;
   }

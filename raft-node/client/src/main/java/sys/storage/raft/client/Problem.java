@@ -18,7 +18,7 @@ import java.util.Optional;
  *     present if the caller must ask another member
  * @param configuration the current configuration; present if the caller expected a different one
  * @param operatorEpoch the highest operator epoch that the member has seen; present if the caller's
- *     epoch is older. Members of earlier releases report it only in {@code detail}
+ *     epoch is older
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 @JsonIgnoreProperties(ignoreUnknown = true)

@@ -72,7 +72,7 @@ public final class NodeHttpClient implements AutoCloseable {
     http.setDefaultRequestContentType(null);
     try {
       http.start();
-      // Remove the decoders, so that responses are relayed without decompression.
+      // Remove the decoders, so that callers get the bytes as they were sent.
       http.getContentDecoderFactories().clear();
     } catch (Exception e) { // Jetty declares no narrower type.
       throw new IOException("cannot start the HTTP client for calls to other members", e);

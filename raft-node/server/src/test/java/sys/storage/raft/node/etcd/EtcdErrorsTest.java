@@ -43,7 +43,6 @@ class EtcdErrorsTest {
           "members change through joint consensus",
           "no snapshot, because",
           "not the primary",
-          "some members still run a release",
           "the answer is larger than",
           "the keys of this lease exceed",
           "the member has been permanently removed",
@@ -53,8 +52,7 @@ class EtcdErrorsTest {
           "this member has not reached revision",
           "this member is still starting",
           "this member requires authentication",
-          "this node belongs to no cluster",
-          "until all members are upgraded");
+          "this node belongs to no cluster");
 
   private static final Map<String, Status.Code> known = new HashMap<>();
 

@@ -151,7 +151,7 @@ public final class EtcdExecutor {
 
   private Tenants tenants() throws EtcdFailure {
     if (!FeatureLevel.TENANTS.isActiveAt(featureLevel)) {
-      throw new EtcdFailure(Reason.MALFORMED); // Members of earlier releases answer the same.
+      throw new EtcdFailure(Reason.MALFORMED); // An old log must replay as it first ran.
     }
     return new Tenants(keyspace.rights().accounts(), keyspace.quotas().limits());
   }
@@ -375,7 +375,7 @@ public final class EtcdExecutor {
   /** Applies rule 47 in docs/internals/protocol.md. */
   private Holder admittedHolder(LimitedGrantRequest request, Caller caller) throws EtcdFailure {
     if (!FeatureLevel.HOLDERS.isActiveAt(featureLevel)) {
-      throw new EtcdFailure(Reason.MALFORMED); // Members of earlier releases answer the same.
+      throw new EtcdFailure(Reason.MALFORMED); // An old log must replay as it first ran.
     }
     Holder holder = keyspace.rights().accounts().holder(caller, request.getAddress());
     Ledger leases = keyspace.leases().holders();
@@ -401,7 +401,7 @@ public final class EtcdExecutor {
 
   private LeaseRevokeResponse record(LeaseSilenceRequest news) throws EtcdFailure {
     if (!FeatureLevel.SILENT_LEASES.isActiveAt(featureLevel)) {
-      throw new EtcdFailure(Reason.MALFORMED); // Members of earlier releases answer the same.
+      throw new EtcdFailure(Reason.MALFORMED); // An old log must replay as it first ran.
     }
     keyspace.leases().silence().record(news, keyspace.leases().ids());
     return LeaseRevokeResponse.getDefaultInstance();
