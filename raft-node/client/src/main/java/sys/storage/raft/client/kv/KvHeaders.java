@@ -18,7 +18,9 @@ public final class KvHeaders {
   /** If {@code true}, a member that is not the leader responds with 421 instead of forwarding. */
   public static final String NO_FORWARD = "X-Raft-No-Forward";
 
-  /** Set by a member that forwards a request. Such a request is never forwarded again. */
+  /**
+   * Set by a member that asks for a viewer, so that its own certificate does not count as a login.
+   */
   public static final String FORWARDED = "X-Raft-Forwarded";
 
   private KvHeaders() {}
