@@ -73,7 +73,7 @@ public final class ApiPort implements Drainable, AutoCloseable {
     StartupGate gate = context.gate();
     this.health =
         new HealthRoutes(
-            node,
+            store,
             member,
             gate,
             drain,

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.http.HttpRoute;
@@ -17,6 +18,7 @@ import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.page.LogEntrySummary;
 import sys.storage.raft.node.page.MemberFeed;
 import sys.storage.raft.node.state.auth.PermissionChecker;
+import sys.storage.raft.node.store.Store;
 
 /**
  * Serves the health checks {@code /health}, {@code /health/live} and {@code /health/ready}, and the
@@ -36,6 +38,7 @@ final class HealthRoutes {
   /** A few entries, or one snapshot, can also take many seconds to apply. */
   private static final long READY_LAG_BYTES = 32 << 20;
 
+  private final Store store;
   private final NodeView node;
   private final MemberFeed member;
   private final StartupGate gate;
@@ -53,12 +56,13 @@ final class HealthRoutes {
    *     that is meant to vote
    */
   HealthRoutes(
-      NodeView node,
+      Store store,
       MemberFeed member,
       StartupGate gate,
       ShutdownDrain drain,
       Optional<ReadReplicaSyncCheck> copy) {
-    this.node = node;
+    this.store = store;
+    this.node = store.node();
     this.member = member;
     this.gate = gate;
     this.drain = drain;
@@ -147,6 +151,12 @@ final class HealthRoutes {
     }
     if (core.leader().isEmpty()) {
       return Optional.of("no known leader");
+    }
+    // Such a leader's heartbeats arrive, but this member can neither answer nor forward to it.
+    if (member.get().featureLevel() < FeatureLevel.LOWEST && !store.route().isOpen()) {
+      return Optional.of(
+          "no connection to the leader, which may run a release before "
+              + FeatureLevel.OLDEST_RELEASE);
     }
     long lag = core.commitIndex() - core.appliedIndex();
     return lag > READY_LAG_ENTRIES || member.get().load().unappliedBytes() > READY_LAG_BYTES

@@ -92,6 +92,24 @@ class FeatureLevelTest {
     }
   }
 
+  @Test
+  void aFollowerThatCannotUseItsOlderLeaderIsNotReady(@TempDir Path directory) throws Exception {
+    try (var proxy = new PeerProxy();
+        var cluster = new TestCluster(directory, EarlierRelease.withoutLooking())) {
+      cluster.addresses().connectThrough(proxy);
+      cluster.grow(2);
+      URI ready = cluster.follower().api().resolve("/health/ready");
+      await().atMost(PATIENCE).until(() -> Http.get(ready).statusCode() == 200);
+
+      proxy.cutLinks();
+
+      await()
+          .atMost(PATIENCE)
+          .untilAsserted(
+              () -> assertThat(Http.get(ready).body()).contains("a release before 0.6.0"));
+    }
+  }
+
   /** As during a change of RAFT_HISTORY_REVISIONS, member by member. */
   @Test
   void allMembersKeepAsMuchHistoryAsTheLeaderIsSetTo(@TempDir Path directory) throws Exception {
