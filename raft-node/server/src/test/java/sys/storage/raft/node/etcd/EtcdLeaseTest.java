@@ -28,8 +28,6 @@ import sys.storage.raft.node.testing.TestCluster;
 /** Keys end with their leases, which never end early. */
 class EtcdLeaseTest extends SharedCluster {
 
-  private static final long SHORTEST_LEASE_SECONDS = 2;
-
   /** Long enough that a renewal comes in time on a busy machine. */
   private static final long RENEWED_SECONDS = Patience.stretched(Duration.ofSeconds(5)).toSeconds();
 
@@ -86,8 +84,15 @@ class EtcdLeaseTest extends SharedCluster {
   @Test
   void aNewLeaderGivesALeaseItsWholeTimeAgain() throws InterruptedException {
     TestNode leader = cluster().leader();
-    long lease = cluster().etcd(leader).grant(SHORTEST_LEASE_SECONDS);
+    long lease = cluster().etcd(leader).grant(RENEWED_SECONDS);
     cluster().etcd(leader).put("kept", "x", lease);
+    // The term's first record of silence may come after the grant, and only a renewal ends that.
+    Thread.sleep(1_000);
+    var answers = new Inbox<LeaseKeepAliveResponse>();
+    LeaseGrpc.newStub(cluster().etcd(leader).channel())
+        .leaseKeepAlive(answers)
+        .onNext(LeaseKeepAliveRequest.newBuilder().setID(lease).build());
+    await().until(() -> !answers.received.isEmpty());
     Thread.sleep(1_000);
 
     NodeStatus status = ok(leader.admin().status(false));
@@ -101,6 +106,6 @@ class EtcdLeaseTest extends SharedCluster {
     EtcdClient client = cluster().etcd(cluster().leader());
     await().atMost(TestCluster.PATIENCE).until(() -> client.get("kept").isEmpty());
     assertThat(Duration.ofNanos(System.nanoTime() - changed))
-        .isGreaterThanOrEqualTo(Duration.ofSeconds(SHORTEST_LEASE_SECONDS));
+        .isGreaterThanOrEqualTo(Duration.ofSeconds(RENEWED_SECONDS));
   }
 }
