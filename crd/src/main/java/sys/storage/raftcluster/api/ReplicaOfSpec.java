@@ -67,19 +67,9 @@ public record ReplicaOfSpec(
     kind = kind == null ? "" : kind;
   }
 
-  /** Names a primary that is a RaftCluster. */
-  public ReplicaOfSpec(List<String> endpoints, String secretName, String promotion) {
-    this(endpoints, secretName, promotion, "");
-  }
-
-  /** Names a primary, with the default promotion mode. */
-  public ReplicaOfSpec(List<String> endpoints, String secretName) {
-    this(endpoints, secretName, "");
-  }
-
   /** The value that is not serialized. */
   public ReplicaOfSpec() {
-    this(List.of(), "");
+    this(List.of(), "", "", "");
   }
 
   /** Whether the primary is an etcd. */

@@ -40,19 +40,8 @@ public record StandbyState(
     confirmation = confirmation == null ? "" : confirmation;
   }
 
-  /** Creates a state in which nothing is to be confirmed. */
-  public StandbyState(
-      String role,
-      long epoch,
-      long delaySeconds,
-      long delayRevisions,
-      String updatedAt,
-      long promotedAtRevision) {
-    this(role, epoch, delaySeconds, delayRevisions, updatedAt, promotedAtRevision, "");
-  }
-
   /** The value that is not serialized. */
   public StandbyState() {
-    this("", 0, 0, 0, "", 0);
+    this("", 0, 0, 0, "", 0, "");
   }
 }

@@ -123,17 +123,8 @@ record RestoreReport(
                 .map(it -> "; " + it.asText())
                 .collect(Collectors.joining());
     return field(result, "warning")
-        .or(() -> doubt(wanted, result))
         .map(warning -> Finding.no(BackupReason.RESTORE_UNCONFIRMED, text + "; " + warning))
         .orElseGet(() -> Finding.yes(BackupReason.RESTORED, text));
-  }
-
-  /** An image of an earlier release stops at the end of the archive, and does not say so. */
-  private static Optional<String> doubt(RestoreSpec wanted, JsonNode result) {
-    return wanted.time().isEmpty() || result.hasNonNull("revision")
-        ? Optional.empty()
-        : Optional.of(
-            "the restore pod did not report whether the archive reaches " + wanted.time());
   }
 
   private static Optional<String> field(JsonNode result, String name) {

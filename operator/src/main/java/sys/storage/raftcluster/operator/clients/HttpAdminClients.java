@@ -1,5 +1,7 @@
 package sys.storage.raftcluster.operator.clients;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.net.URI;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -17,7 +19,6 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raftcluster.operator.observe.AdminClients;
 import sys.storage.raftcluster.operator.observe.MemberTlsSettings;
 import sys.storage.raftcluster.operator.tls.MemberKeyMaterial;
-import sys.storage.raftcluster.operator.tls.RecentlyUsed;
 import sys.storage.raftcluster.operator.workload.Ports;
 
 /** Calls members at their pods' addresses: over TLS if the pod has a certificate, else HTTP. */
@@ -32,7 +33,7 @@ public final class HttpAdminClients implements AdminClients, AutoCloseable {
   private static final int MOST_IDENTIFIED = 100_000;
 
   private final MemberConnections connections;
-  private final RecentlyUsed<Authorization, ClusterTls> contexts;
+  private final Cache<Authorization, ClusterTls> contexts;
   private final Set<String> identified = ConcurrentHashMap.newKeySet();
   private final int port;
 
@@ -43,7 +44,7 @@ public final class HttpAdminClients implements AdminClients, AutoCloseable {
   HttpAdminClients(int port) {
     this.port = port;
     this.connections = new MemberConnections();
-    this.contexts = new RecentlyUsed<>(IDLE, System::nanoTime);
+    this.contexts = Caffeine.newBuilder().expireAfterAccess(IDLE).build();
   }
 
   /**
@@ -104,9 +105,7 @@ public final class HttpAdminClients implements AdminClients, AutoCloseable {
     }
 
     private SSLContext contextFor(String host) {
-      return contexts
-          .computeIfAbsent(Authorization.of(access), () -> new ClusterTls(access))
-          .contextFor(host);
+      return contexts.get(Authorization.of(access), _ -> new ClusterTls(access)).contextFor(host);
     }
 
     @Override

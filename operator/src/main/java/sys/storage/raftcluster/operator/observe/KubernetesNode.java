@@ -32,17 +32,6 @@ public record KubernetesNode(
   private static final Set<String> DRAIN_TAINTS =
       Set.of("karpenter.sh/disrupted", "karpenter.sh/disruption", "ToBeDeletedByClusterAutoscaler");
 
-  /** A node of a Kubernetes cluster that has only one platform. */
-  public KubernetesNode(
-      String name,
-      Optional<String> zone,
-      boolean ready,
-      Instant since,
-      boolean cordoned,
-      boolean suitable) {
-    this(name, zone, ready, since, cordoned, suitable, "");
-  }
-
   static KubernetesNode of(Node node, RaftClusterSpec spec, Instant now) {
     Optional<NodeCondition> ready =
         Stream.ofNullable(node.getStatus())

@@ -14,7 +14,6 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
@@ -63,14 +62,6 @@ public record KubernetesObjects(
     ObservedStorage storage) {
 
   private static final String REVISION = "controller-revision-hash";
-
-  /** The objects of a cluster without read replicas. */
-  public KubernetesObjects(
-      ObservedWorkload workload,
-      SortedMap<Integer, ObservedPod> pods,
-      SortedMap<Integer, ObservedClaim> claims) {
-    this(workload, pods, claims, Collections.emptySortedMap());
-  }
 
   /** The objects of a cluster whose Kubernetes nodes are unknown. */
   public KubernetesObjects(

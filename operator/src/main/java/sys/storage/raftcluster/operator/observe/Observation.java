@@ -31,51 +31,6 @@ public record Observation(
     ObservedTopology topology,
     ObservedStorage storage) {
 
-  /** Creates an observation of a cluster whose storage classes are unknown. */
-  public Observation(
-      RecordedStatus recorded,
-      ObservedWorkload workload,
-      SortedMap<Integer, ObservedPod> pods,
-      SortedMap<Integer, ObservedClaim> claims,
-      SortedMap<Integer, LookupResult<NodeStatus>> nodes,
-      LookupResult<NodeStatus> leader,
-      List<ObservedReplica> readReplicas,
-      ObservedTopology topology) {
-    this(
-        recorded,
-        workload,
-        pods,
-        claims,
-        nodes,
-        leader,
-        readReplicas,
-        topology,
-        ObservedStorage.UNKNOWN);
-  }
-
-  /** Creates an observation of a cluster whose Kubernetes nodes are unknown. */
-  public Observation(
-      RecordedStatus recorded,
-      ObservedWorkload workload,
-      SortedMap<Integer, ObservedPod> pods,
-      SortedMap<Integer, ObservedClaim> claims,
-      SortedMap<Integer, LookupResult<NodeStatus>> nodes,
-      LookupResult<NodeStatus> leader,
-      List<ObservedReplica> readReplicas) {
-    this(recorded, workload, pods, claims, nodes, leader, readReplicas, ObservedTopology.UNKNOWN);
-  }
-
-  /** Creates an observation of a cluster without read replicas. */
-  public Observation(
-      RecordedStatus recorded,
-      ObservedWorkload workload,
-      SortedMap<Integer, ObservedPod> pods,
-      SortedMap<Integer, ObservedClaim> claims,
-      SortedMap<Integer, LookupResult<NodeStatus>> nodes,
-      LookupResult<NodeStatus> leader) {
-    this(recorded, workload, pods, claims, nodes, leader, List.of());
-  }
-
   public Observation {
     readReplicas = List.copyOf(readReplicas);
     pods = copy(pods);
@@ -123,7 +78,16 @@ public record Observation(
 
   /** Returns a copy that is small enough to keep, however many Kubernetes nodes there are. */
   public Observation withoutTopology() {
-    return new Observation(recorded, workload, pods, claims, nodes, leader, readReplicas);
+    return new Observation(
+        recorded,
+        workload,
+        pods,
+        claims,
+        nodes,
+        leader,
+        readReplicas,
+        ObservedTopology.UNKNOWN,
+        ObservedStorage.UNKNOWN);
   }
 
   private static <V> SortedMap<Integer, V> copy(Map<Integer, V> map) {

@@ -57,64 +57,6 @@ public record ObservedWorkload(
     former = Collections.unmodifiableSortedSet(new TreeSet<>(former));
   }
 
-  /** Creates a workload that Kubernetes has carried out. */
-  public ObservedWorkload(
-      Optional<Integer> replicas,
-      Optional<DisruptionBudget> budget,
-      Optional<String> notCreated,
-      Map<ManagedObject, String> versions,
-      Map<ManagedObject, String> wrong,
-      Map<ManagedObject, RepairPause> givenUp,
-      Map<ManagedObject, String> taken,
-      Map<String, String> unlabelled,
-      SortedSet<String> former,
-      AdminSecrets adminSecrets,
-      ObservedTls tls,
-      ObservedPrimary primary) {
-    this(
-        replicas,
-        budget,
-        notCreated,
-        versions,
-        wrong,
-        givenUp,
-        taken,
-        unlabelled,
-        former,
-        adminSecrets,
-        tls,
-        primary,
-        ObservedRollout.COMPLETE,
-        Optional.empty());
-  }
-
-  /** Creates the workload of a cluster that is not a standby and does not use TLS. */
-  public ObservedWorkload(
-      Optional<Integer> replicas,
-      Optional<DisruptionBudget> budget,
-      Optional<String> notCreated,
-      Map<ManagedObject, String> versions,
-      Map<ManagedObject, String> wrong,
-      Map<ManagedObject, RepairPause> givenUp,
-      Map<ManagedObject, String> taken,
-      Map<String, String> unlabelled,
-      SortedSet<String> former,
-      AdminSecrets adminSecrets) {
-    this(
-        replicas,
-        budget,
-        notCreated,
-        versions,
-        wrong,
-        givenUp,
-        taken,
-        unlabelled,
-        former,
-        adminSecrets,
-        ObservedTls.PLAIN,
-        ObservedPrimary.NONE);
-  }
-
   /** Which version of an object was read; empty when there was none. */
   public Optional<String> version(ManagedObject managedObject) {
     return Optional.ofNullable(versions.get(managedObject));

@@ -67,7 +67,7 @@ public final class PrimarySecret {
     };
   }
 
-  /** Returns empty for the default, because earlier releases refuse the field. */
+  /** Returns empty for the default, so that the version of an unchanged access stays the same. */
   private static Optional<PrimaryKind> kind(ReplicaOfSpec spec) {
     return spec.namesEtcd() ? Optional.of(PrimaryKind.ETCD) : Optional.empty();
   }

@@ -38,36 +38,6 @@ public record DesiredState(
     Optional<Duration> healAfter,
     Duration cooldown) {
 
-  /** The desired state of a cluster that is not a standby and has no read replicas or healing. */
-  public DesiredState(
-      Names names,
-      int replicas,
-      SafetyMode safetyMode,
-      int maxParallel,
-      Duration startInterval,
-      long storageBytes,
-      boolean paused,
-      boolean retainStorage,
-      boolean restores,
-      AnnotationRequests requests) {
-    this(
-        names,
-        replicas,
-        safetyMode,
-        maxParallel,
-        startInterval,
-        storageBytes,
-        paused,
-        retainStorage,
-        restores,
-        requests,
-        0,
-        false,
-        DesiredVolumes.ANY,
-        Optional.empty(),
-        Duration.ZERO);
-  }
-
   /** What the spec requests for each claim. */
   VolumeRequest volume() {
     return new VolumeRequest(volumes.storageClass(), storageBytes);

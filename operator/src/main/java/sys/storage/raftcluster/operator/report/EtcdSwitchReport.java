@@ -111,9 +111,7 @@ public final class EtcdSwitchReport {
             .map(EtcdSwitchReport::checked)
             .orElse(
                 new Verdict(
-                    false,
-                    StandbyReason.NOT_CHECKED,
-                    "the leader checks etcd once it follows it, unless it runs release 0.4.0"));
+                    false, StandbyReason.NOT_CHECKED, "the leader checks etcd once it follows it"));
     return Optional.of(Conditions.condition(it, SWITCHABLE, verdict));
   }
 

@@ -116,7 +116,7 @@ record StandbyReport(StandbyState state, Optional<Condition> condition) {
     return old.equals(StandbyState.NONE)
         ? old
         : new StandbyState(
-            old.role(), old.epoch(), delay, delay, updatedAt, old.promotedAtRevision());
+            old.role(), old.epoch(), delay, delay, updatedAt, old.promotedAtRevision(), "");
   }
 
   private static StandbyState state(StandbyStatus status, String updatedAt) {

@@ -51,7 +51,7 @@ final class TlsCondition {
         seen.readReplicas().stream().flatMap(replica -> replica.node().asOptional().stream()));
   }
 
-  /** Returns the members that use other files than the Secret's. Earlier releases cannot tell. */
+  /** Returns the members that use other files than the Secret's. */
   private static List<String> usingOldFiles(ReportInputs it, ObservedTls tls) {
     boolean clientCertificates = Protection.of(it.cluster()).tls().clientCertificates();
     Optional<String> wanted =

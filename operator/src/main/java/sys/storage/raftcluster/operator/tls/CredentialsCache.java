@@ -1,5 +1,7 @@
 package sys.storage.raftcluster.operator.tls;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,14 +16,14 @@ import sys.storage.raft.client.tls.UnusableFileException;
  */
 final class CredentialsCache {
 
-  private static final RecentlyUsed<Map<String, String>, MemberCredentials> PASSED =
-      new RecentlyUsed<>(Duration.ofMinutes(5), System::nanoTime);
+  private static final Cache<Map<String, String>, MemberCredentials> PASSED =
+      Caffeine.newBuilder().expireAfterAccess(Duration.ofMinutes(5)).build();
 
   private CredentialsCache() {}
 
   static MemberCredentials check(Map<String, String> files, Instant now)
       throws UnusableFileException {
-    Optional<MemberCredentials> known = PASSED.get(files);
+    Optional<MemberCredentials> known = Optional.ofNullable(PASSED.getIfPresent(files));
     if (known.isPresent() && known.get().chain().stream().allMatch(it -> isValid(it, now))) {
       return known.get();
     }

@@ -1,5 +1,7 @@
 package sys.storage.raftcluster.operator.tls;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -11,8 +13,8 @@ import java.util.function.BooleanSupplier;
  */
 final class SignatureCache {
 
-  private static final RecentlyUsed<List<Object>, Boolean> KNOWN =
-      new RecentlyUsed<>(Duration.ofMinutes(5), System::nanoTime);
+  private static final Cache<List<Object>, Boolean> KNOWN =
+      Caffeine.newBuilder().expireAfterAccess(Duration.ofMinutes(5)).build();
 
   private SignatureCache() {}
 
@@ -22,6 +24,6 @@ final class SignatureCache {
    * @param about all inputs of the check, which form the cache key
    */
   static boolean holds(BooleanSupplier proof, Object... about) {
-    return KNOWN.computeIfAbsent(List.of(about), proof::getAsBoolean);
+    return KNOWN.get(List.of(about), _ -> proof.getAsBoolean());
   }
 }

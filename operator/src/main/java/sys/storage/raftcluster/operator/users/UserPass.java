@@ -110,8 +110,8 @@ final class UserPass {
       return store.declare(user, Optional.of(""));
     }
     UsersApi.Declared declared = store.declare(user, plan.password().map(Password::text));
-    // Without any password, a certificate would log in. This one is known to nobody.
-    return declared.hasPassword().orElse(true)
+    // Without any password, a certificate would log in. This one is not stored anywhere else.
+    return declared.hasPassword()
         ? declared
         : store.declare(user, Optional.of(LoginEntries.drawPassword()));
   }

@@ -11,7 +11,7 @@ import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.admin.UsersApi;
-import sys.storage.raft.client.settings.QuotaSizes;
+import sys.storage.raft.client.settings.Sizes;
 import sys.storage.raftcluster.api.PrefixSpec;
 import sys.storage.raftcluster.api.Protection;
 import sys.storage.raftcluster.api.RaftCluster;
@@ -156,6 +156,6 @@ record UserStore(RaftCluster cluster, Observation seen, AdminClients nodes, Oper
         spec.access() != PrefixSpec.Access.WRITE,
         spec.access() != PrefixSpec.Access.READ,
         spec.quota().keys(),
-        QuotaSizes.parse(spec.quota().bytes()).orElse(0));
+        Sizes.ofQuota(spec.quota().bytes()).orElse(0));
   }
 }

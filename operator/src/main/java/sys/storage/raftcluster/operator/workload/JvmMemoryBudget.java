@@ -6,12 +6,10 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import sys.storage.raft.client.settings.MemorySplit;
+import sys.storage.raft.client.settings.Sizes;
 
 /**
  * Passes the {@link MemorySplit} of the spec's memory limit to a container. Members notice by it if
@@ -29,9 +27,6 @@ final class JvmMemoryBudget {
   static final String JVM = "JDK_JAVA_OPTIONS";
 
   private static final long MEBI = 1 << 20;
-
-  /** The sizes with a unit that {@code bin/raft-node} accepts, but the JVM does not. */
-  private static final Pattern OTHER_SPELLING = Pattern.compile("(\\d+(?:\\.\\d+)?) ?([kmgt])i?b?");
 
   private JvmMemoryBudget() {}
 
@@ -89,19 +84,12 @@ final class JvmMemoryBudget {
         .filter(variable -> variable.getName().equals(name))
         .findFirst()
         .map(EnvVar::getValue)
-        .map(value -> value.toLowerCase(Locale.ROOT))
         .flatMap(value ->
-            value.matches("\\d+[kmgt]?") ? Optional.of("$(" + name + ")") : converted(value));
-  }
-
-  private static Optional<String> converted(String value) {
-    return Optional.of(OTHER_SPELLING.matcher(value))
-        .filter(Matcher::matches)
-        .map(size ->
-            Math.round(
-                    Double.parseDouble(size.group(1))
-                        * Math.pow(1024, "kmgt".indexOf(size.group(2))))
-                + "k");
+            value.matches("(?i)\\d+[kmgt]?")
+                ? Optional.of("$(" + name + ")")
+                : Sizes.ofMemory(value).stream()
+                    .mapToObj(bytes -> Math.round(bytes / 1024.0) + "k")
+                    .findAny());
   }
 
   private static void add(List<EnvVar> to, List<EnvVar> users, String name, String value) {

@@ -5,13 +5,12 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sys.storage.raft.client.settings.MemorySplit;
+import sys.storage.raft.client.settings.Sizes;
 
 /**
  * The memory that a container's settings give a member. Requests do not count, because a member
@@ -23,8 +22,6 @@ record PodMemory(OptionalLong limit, MemorySplit asked) {
 
   /** Stands for a size that the operator cannot read, such as one from a ConfigMap. */
   private static final long UNBOUNDED = Integer.MAX_VALUE;
-
-  private static final Pattern SIZE = Pattern.compile("(\\d+(?:\\.\\d+)?) ?(?:([kmgt])i?b?)?");
 
   static PodMemory of(PodTemplateSpec template) {
     Container container =
@@ -72,7 +69,7 @@ record PodMemory(OptionalLong limit, MemorySplit asked) {
                 .map(found -> found.group(1))
                 .reduce((_, later) -> later))
         .or(() -> value(environment, variable))
-        .map(PodMemory::mebibytes);
+        .map(text -> Math.min(UNBOUNDED, Sizes.ofMemory(text).orElse(Long.MAX_VALUE) >> 20));
   }
 
   private static Optional<String> value(List<EnvVar> environment, String name) {
@@ -80,15 +77,5 @@ record PodMemory(OptionalLong limit, MemorySplit asked) {
         .filter(variable -> name.equals(variable.getName()))
         .findFirst()
         .map(variable -> Objects.requireNonNullElse(variable.getValue(), ""));
-  }
-
-  private static long mebibytes(String text) {
-    Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
-    if (!size.matches()) {
-      return UNBOUNDED;
-    }
-    int power = size.group(2) == null ? 0 : "kmgt".indexOf(size.group(2)) + 1;
-    double mebibytes = Double.parseDouble(size.group(1)) * Math.pow(1024, power - 2);
-    return Math.min(UNBOUNDED, (long) mebibytes);
   }
 }

@@ -17,6 +17,9 @@ import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.operator.observe.ObservedPrimary;
+import sys.storage.raftcluster.operator.observe.ObservedRollout;
+import sys.storage.raftcluster.operator.observe.ObservedTls;
 import sys.storage.raftcluster.operator.observe.ObservedWorkload;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Outcome;
@@ -36,7 +39,11 @@ class ActionExecutorTest {
           Map.of(),
           Map.of(),
           Collections.emptySortedSet(),
-          AdminSecrets.NONE);
+          AdminSecrets.NONE,
+          ObservedTls.PLAIN,
+          ObservedPrimary.NONE,
+          ObservedRollout.COMPLETE,
+          Optional.empty());
 
   /** Every write is answered so. */
   private static Outcome outcome(Action action, Status answer) {

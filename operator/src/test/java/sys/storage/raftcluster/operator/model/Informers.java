@@ -16,6 +16,7 @@ import sys.storage.raftcluster.operator.observe.KubernetesObjects;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.ObservedPrimary;
+import sys.storage.raftcluster.operator.observe.ObservedRollout;
 import sys.storage.raftcluster.operator.observe.ObservedTls;
 import sys.storage.raftcluster.operator.observe.ObservedTopology;
 import sys.storage.raftcluster.operator.observe.ObservedVolume;
@@ -75,7 +76,8 @@ final class Informers {
   }
 
   KubernetesObjects objects() {
-    return new KubernetesObjects(workload(), pods(), staleClaims.orElseGet(this::claims))
+    return new KubernetesObjects(
+            workload(), pods(), staleClaims.orElseGet(this::claims), Collections.emptySortedMap())
         .with(
             world.storage.observed(
                 staleClaims.isPresent() ? staleRequests : world.storage.requests()))
@@ -87,7 +89,8 @@ final class Informers {
     for (FakeNode node : world.nodes.all) {
       nodes.put(
           node.name,
-          new KubernetesNode(node.name, node.zone, node.ready, node.since, node.cordoned, true));
+          new KubernetesNode(
+              node.name, node.zone, node.ready, node.since, node.cordoned, true, ""));
     }
     var podNodes = new HashMap<String, String>();
     var unscheduled = new HashMap<String, Instant>();
@@ -159,7 +162,9 @@ final class Informers {
         Collections.emptySortedSet(),
         AdminSecrets.NONE,
         ObservedTls.PLAIN,
-        new ObservedPrimary(PrimarySecret.access(cluster, Optional.empty()), Map.of()));
+        new ObservedPrimary(PrimarySecret.access(cluster, Optional.empty()), Map.of()),
+        ObservedRollout.COMPLETE,
+        Optional.empty());
   }
 
   private SortedMap<Integer, ObservedPod> pods() {

@@ -114,7 +114,10 @@ public final class StandbyModel {
   private Optional<EtcdSwitch> etcdSwitch() {
     String step =
         role.equals(StandbyStatus.PROMOTING) ? EtcdSwitch.AWAITING_SHUTDOWN : EtcdSwitch.UNDOING;
-    return Optional.of(new EtcdSwitch(alarm ? step : EtcdSwitch.NONE, alarm)).filter(_ -> etcd);
+    return Optional.of(
+            new EtcdSwitch(
+                alarm ? step : EtcdSwitch.NONE, alarm, Optional.empty(), Optional.empty()))
+        .filter(_ -> etcd);
   }
 
   boolean hasReplacedEtcd() {

@@ -2,6 +2,7 @@ package sys.storage.raftcluster.operator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -13,6 +14,8 @@ import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.observe.LookupResult;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedAuth;
+import sys.storage.raftcluster.operator.observe.ObservedStorage;
+import sys.storage.raftcluster.operator.observe.ObservedTopology;
 import sys.storage.raftcluster.operator.observe.ObservedWorkload;
 import sys.storage.raftcluster.operator.observe.RootPassword;
 import sys.storage.raftcluster.operator.report.ReportInputs;
@@ -59,7 +62,15 @@ class AuthenticationTest {
             it.rollout(),
             Optional.of(auth));
     return new Observation(
-        seen.recorded(), workload, seen.pods(), seen.claims(), nodes, with(seen.leader(), leader));
+        seen.recorded(),
+        workload,
+        seen.pods(),
+        seen.claims(),
+        nodes,
+        with(seen.leader(), leader),
+        List.of(),
+        ObservedTopology.UNKNOWN,
+        ObservedStorage.UNKNOWN);
   }
 
   private Action plan(Scene scene, Optional<NodeStatus.Auth> leader) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import sys.storage.raftcluster.operator.observe.KubernetesNode;
 import sys.storage.raftcluster.operator.observe.Observation;
+import sys.storage.raftcluster.operator.observe.ObservedStorage;
 import sys.storage.raftcluster.operator.observe.ObservedTopology;
 
 /** Leadership leaves a pod that may stop soon. */
@@ -37,7 +38,8 @@ class LeaderEvacuationTest {
               byOrdinal[i] != Machine.NOT_READY,
               Scene.NOW,
               byOrdinal[i] == Machine.CORDONED,
-              true));
+              true,
+              ""));
       podNodes.put("demo-" + i, name);
     }
     Observation seen = scene.observation();
@@ -51,7 +53,8 @@ class LeaderEvacuationTest {
             seen.nodes(),
             seen.leader(),
             List.of(),
-            new ObservedTopology(Optional.empty(), nodes, podNodes, Map.of(), Map.of())),
+            new ObservedTopology(Optional.empty(), nodes, podNodes, Map.of(), Map.of()),
+            ObservedStorage.UNKNOWN),
         Scene.NOW);
   }
 

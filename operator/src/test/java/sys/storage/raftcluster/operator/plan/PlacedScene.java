@@ -16,6 +16,7 @@ import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.operator.observe.KubernetesNode;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
+import sys.storage.raftcluster.operator.observe.ObservedStorage;
 import sys.storage.raftcluster.operator.observe.ObservedTopology;
 import sys.storage.raftcluster.operator.observe.ObservedVolume;
 import sys.storage.raftcluster.operator.observe.Readiness;
@@ -67,7 +68,8 @@ final class PlacedScene {
             ready,
             Scene.NOW.minusSeconds(seconds),
             cordoned,
-            true));
+            true,
+            ""));
     return this;
   }
 
@@ -75,7 +77,8 @@ final class PlacedScene {
     for (int node : numbers) {
       nodes.put(
           "node-" + node,
-          new KubernetesNode("node-" + node, Optional.empty(), true, Instant.EPOCH, false, true));
+          new KubernetesNode(
+              "node-" + node, Optional.empty(), true, Instant.EPOCH, false, true, ""));
     }
     return this;
   }
@@ -231,6 +234,7 @@ final class PlacedScene {
         List.of(),
         readable
             ? new ObservedTopology(Optional.empty(), nodes, podNodes, pending, volumes)
-            : ObservedTopology.UNKNOWN);
+            : ObservedTopology.UNKNOWN,
+        ObservedStorage.UNKNOWN);
   }
 }

@@ -25,6 +25,7 @@ import sys.storage.raftcluster.operator.observe.LookupResult;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.ObservedReplica;
+import sys.storage.raftcluster.operator.observe.ObservedStorage;
 import sys.storage.raftcluster.operator.observe.ObservedTopology;
 import sys.storage.raftcluster.operator.observe.Readiness;
 
@@ -102,7 +103,8 @@ class ReadReplicasTest {
             seen.nodes(),
             seen.leader(),
             List.of(replicas),
-            topology),
+            topology,
+            ObservedStorage.UNKNOWN),
         Scene.NOW);
   }
 
@@ -162,7 +164,7 @@ class ReadReplicasTest {
             .build();
     var node =
         new KubernetesNode(
-            "n", Optional.empty(), ready, Scene.NOW.minusSeconds(since), false, true);
+            "n", Optional.empty(), ready, Scene.NOW.minusSeconds(since), false, true, "");
     var topology =
         new ObservedTopology(
                 Optional.empty(), Map.of("n", node), Map.of(pod(0).name(), "n"), Map.of(), Map.of())

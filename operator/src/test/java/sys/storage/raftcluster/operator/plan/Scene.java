@@ -35,7 +35,9 @@ import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.ObservedPrimary;
 import sys.storage.raftcluster.operator.observe.ObservedRollout;
+import sys.storage.raftcluster.operator.observe.ObservedStorage;
 import sys.storage.raftcluster.operator.observe.ObservedTls;
+import sys.storage.raftcluster.operator.observe.ObservedTopology;
 import sys.storage.raftcluster.operator.observe.ObservedWorkload;
 import sys.storage.raftcluster.operator.observe.PodProblem;
 import sys.storage.raftcluster.operator.observe.Readiness;
@@ -481,7 +483,10 @@ final class Scene extends Wishes {
         pods,
         claims,
         answers,
-        seenLeader);
+        seenLeader,
+        List.of(),
+        ObservedTopology.UNKNOWN,
+        ObservedStorage.UNKNOWN);
   }
 
   private List<NodeStatus.Peer> peers() {

@@ -98,7 +98,7 @@ class StandbyReportTest {
   @Test
   void aDelayBelowOneSecondCountsAsNone() {
     assertThat(report(following(999)).standby())
-        .isEqualTo(new StandbyState("standby", 2, 0, 0, now.toString(), 0));
+        .isEqualTo(new StandbyState("standby", 2, 0, 0, now.toString(), 0, ""));
   }
 
   @Test
@@ -108,7 +108,7 @@ class StandbyReportTest {
     assertThat(report(following(10_000))).isEqualTo(first);
     now = now.plusSeconds(1);
     assertThat(report(following(11_000)).standby())
-        .isEqualTo(new StandbyState("standby", 2, 11, 9, now.toString(), 0));
+        .isEqualTo(new StandbyState("standby", 2, 11, 9, now.toString(), 0, ""));
   }
 
   @Test
@@ -129,7 +129,7 @@ class StandbyReportTest {
   void theDelayIsUnknownWithoutALeader() {
     report(following(5));
     assertThat(report(new StandbyScene(new Scene().leaderless())).standby())
-        .isEqualTo(new StandbyState("standby", 2, -1, -1, now.toString(), 0));
+        .isEqualTo(new StandbyState("standby", 2, -1, -1, now.toString(), 0, ""));
   }
 
   @Test

@@ -11,6 +11,9 @@ import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raftcluster.operator.observe.LookupResult;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedPrimary;
+import sys.storage.raftcluster.operator.observe.ObservedRollout;
+import sys.storage.raftcluster.operator.observe.ObservedStorage;
+import sys.storage.raftcluster.operator.observe.ObservedTopology;
 import sys.storage.raftcluster.operator.observe.ObservedWorkload;
 
 /** A {@link Scene} with a role. Starts as an ordinary cluster whose spec has just got replicaOf. */
@@ -56,14 +59,17 @@ final class StandbyScene {
   }
 
   StandbyScene switching(String state, String step, boolean writesStopped) {
-    return switching(state, new StandbyStatus.EtcdSwitch(step, writesStopped));
+    return switching(
+        state,
+        new StandbyStatus.EtcdSwitch(step, writesStopped, Optional.empty(), Optional.empty()));
   }
 
   StandbyScene switching(String state, StandbyStatus.EtcdSwitch reported) {
     var etcd = Optional.of(reported);
     copying =
         Optional.of(
-            new StandbyStatus.Copying(state, "the leader's words", Optional.of(5L), 0, etcd));
+            new StandbyStatus.Copying(
+                state, "the leader's words", Optional.of(5L), 0, etcd, Optional.empty()));
     return ofEtcd().atRevision(50).role(StandbyStatus.PROMOTING).allStore();
   }
 
@@ -101,7 +107,14 @@ final class StandbyScene {
 
   StandbyScene copying(String state, long millis) {
     copying =
-        Optional.of(new StandbyStatus.Copying(state, state + " " + millis, Optional.of(millis), 9));
+        Optional.of(
+            new StandbyStatus.Copying(
+                state,
+                state + " " + millis,
+                Optional.of(millis),
+                9,
+                Optional.empty(),
+                Optional.empty()));
     return role(StandbyStatus.STANDBY).allStore();
   }
 
@@ -158,11 +171,16 @@ final class StandbyScene {
             it.former(),
             it.adminSecrets(),
             it.tls(),
-            new ObservedPrimary(access, failing)),
+            new ObservedPrimary(access, failing),
+            ObservedRollout.COMPLETE,
+            Optional.empty()),
         seen.pods(),
         seen.claims(),
         nodes,
-        withRole(seen.leader()));
+        withRole(seen.leader()),
+        List.of(),
+        ObservedTopology.UNKNOWN,
+        ObservedStorage.UNKNOWN);
   }
 
   private LookupResult<NodeStatus> withRole(LookupResult<NodeStatus> node) {
@@ -209,7 +227,9 @@ final class StandbyScene {
 
   StandbyScene switchedFromEtcd() {
     StandbyScene scene = promoted(true, true);
-    promotion = Optional.of(new StandbyStatus.Promotion(50, true, true, Optional.of(51L)));
+    promotion =
+        Optional.of(
+            new StandbyStatus.Promotion(50, true, true, Optional.of(51L), Optional.empty()));
     return scene;
   }
 

@@ -23,6 +23,7 @@ import sys.storage.raftcluster.operator.observe.LookupResult;
 import sys.storage.raftcluster.operator.observe.MemberTlsSettings;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedAuth;
+import sys.storage.raftcluster.operator.observe.ObservedStorage;
 import sys.storage.raftcluster.operator.observe.ObservedTls;
 import sys.storage.raftcluster.operator.observe.ObservedTopology;
 import sys.storage.raftcluster.operator.observe.ObservedVolume;
@@ -97,7 +98,10 @@ class WaitReportTest {
         seen.claims(),
         nodes,
         new LookupResult.Value<>(
-            with(NodeStatus.class, seen.leader().asOptional().orElseThrow(), member)));
+            with(NodeStatus.class, seen.leader().asOptional().orElseThrow(), member)),
+        List.of(),
+        ObservedTopology.UNKNOWN,
+        ObservedStorage.UNKNOWN);
   }
 
   private String condition(String type) {
@@ -335,7 +339,7 @@ class WaitReportTest {
     var topology =
         new ObservedTopology(
             Optional.empty(),
-            Map.of("a", new KubernetesNode("a", Optional.empty(), true, now, false, true)),
+            Map.of("a", new KubernetesNode("a", Optional.empty(), true, now, false, true, "")),
             Map.of("demo-0", "a"),
             Map.of(),
             volumes);

@@ -111,6 +111,11 @@ abstract class Wishes {
         retain,
         restores,
         new AnnotationRequests(
-            replace, force, Optional.empty(), formerDisks, servingMember, confirmed));
+            replace, force, Optional.empty(), formerDisks, servingMember, confirmed),
+        0,
+        false,
+        DesiredVolumes.ANY,
+        Optional.empty(),
+        Duration.ZERO);
   }
 }

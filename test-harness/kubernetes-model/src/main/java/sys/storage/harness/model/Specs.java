@@ -8,11 +8,17 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import sys.storage.raftcluster.api.AuthSpec;
+import sys.storage.raftcluster.api.BackupSpec;
+import sys.storage.raftcluster.api.ClientServiceSpec;
 import sys.storage.raftcluster.api.HealingSpec;
+import sys.storage.raftcluster.api.Protection;
 import sys.storage.raftcluster.api.RaftClusterSpec;
 import sys.storage.raftcluster.api.ReconfigSpec;
 import sys.storage.raftcluster.api.ReplicaOfSpec;
+import sys.storage.raftcluster.api.RestoreSpec;
 import sys.storage.raftcluster.api.SafetyMode;
+import sys.storage.raftcluster.api.TlsSpec;
 
 /** Specifications for tests. */
 public final class Specs {
@@ -39,7 +45,8 @@ public final class Specs {
 
   /** A standby of the primary at this endpoint, without limits on the pace. */
   public static RaftClusterSpec standby(int replicas, String endpoint) {
-    return with(replicas(replicas), 0, new ReplicaOfSpec(List.of(endpoint), ""), HealingSpec.NONE);
+    return with(
+        replicas(replicas), 0, new ReplicaOfSpec(List.of(endpoint), "", "", ""), HealingSpec.NONE);
   }
 
   /** The same specification with healing. */
@@ -140,6 +147,20 @@ public final class Specs {
         "",
         new PodSecurityContext(),
         new SecurityContext(),
-        List.of());
+        List.of(),
+        TlsSpec.NONE,
+        BackupSpec.NONE,
+        RestoreSpec.NONE,
+        0,
+        ReplicaOfSpec.NONE,
+        HealingSpec.NONE,
+        "",
+        ClientServiceSpec.DEFAULTS,
+        AuthSpec.NONE,
+        false,
+        0,
+        "",
+        0,
+        Protection.OPEN);
   }
 }

@@ -52,25 +52,25 @@ final class ArchiveCommand implements Callable<Integer> {
   /** How long a shutdown waits for the last entries to reach the store. */
   private static final long LAST_WRITE_SECONDS = 4;
 
-  @Spec private CommandSpec spec;
-  @Mixin private BackupStoreOptions destination;
-  @Mixin private AdminApiOptions access;
-  @Mixin private ResultReporter report;
-  @Mixin private RetentionOptions keep;
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private BackupStoreOptions destination = new BackupStoreOptions();
+  @Mixin private AdminApiOptions access = new AdminApiOptions();
+  @Mixin private ResultReporter report = new ResultReporter();
+  @Mixin private RetentionOptions keep = new RetentionOptions();
 
   @Option(
       names = "--member",
       paramLabel = "URL",
       required = true,
       description = "Admin API URL of a member, such as http://host:9090. Repeat for each member.")
-  private List<URI> members;
+  private List<URI> members = List.of();
 
   @Option(
       names = "--cluster",
       paramLabel = "NAME",
       required = true,
       description = "Name of the cluster, used as the prefix of its folder names.")
-  private String cluster;
+  private String cluster = "";
 
   @Option(
       names = "--interval",
@@ -93,7 +93,7 @@ final class ArchiveCommand implements Callable<Integer> {
       defaultValue = "${env:RAFT_ARCHIVER_ID:-}",
       description =
           "Members show this ID in their status, with the archive's progress. Environment variable: RAFT_ARCHIVER_ID.")
-  private String id;
+  private String id = "";
 
   /** Only the operator sets this, because Kubernetes stops its pod together with the members'. */
   @Option(names = "--linger", hidden = true, defaultValue = "${env:RAFT_ARCHIVE_LINGER_SECONDS:-0}")
@@ -101,18 +101,6 @@ final class ArchiveCommand implements Callable<Integer> {
 
   private final CountDownLatch asked = new CountDownLatch(1);
   private final CountDownLatch ended = new CountDownLatch(1);
-
-  /** Called by picocli, which then sets the fields. */
-  private ArchiveCommand() {
-    spec = CommandSpec.create();
-    destination = new BackupStoreOptions();
-    access = new AdminApiOptions();
-    report = new ResultReporter();
-    keep = new RetentionOptions();
-    id = "";
-    members = List.of();
-    cluster = "";
-  }
 
   @Override
   public Integer call() throws InterruptedException {

@@ -37,39 +37,39 @@ final class BackupCommand implements Callable<Integer> {
 
   private static final int NAMES_LENGTH = 2_800;
 
-  @Spec private CommandSpec spec;
-  @Mixin private BackupStoreOptions destination;
-  @Mixin private AdminApiOptions access;
-  @Mixin private ResultReporter report;
-  @Mixin private RetentionOptions keep;
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private BackupStoreOptions destination = new BackupStoreOptions();
+  @Mixin private AdminApiOptions access = new AdminApiOptions();
+  @Mixin private ResultReporter report = new ResultReporter();
+  @Mixin private RetentionOptions keep = new RetentionOptions();
 
   @Option(
       names = "--member",
       paramLabel = "URL",
       required = true,
       description = "Admin API URL of a member, such as http://host:9090. Repeat for each member.")
-  private List<URI> members;
+  private List<URI> members = List.of();
 
   @Option(
       names = "--cluster",
       paramLabel = "NAME",
       required = true,
       description = "Name of the cluster, used as the prefix of its folder name.")
-  private String cluster;
+  private String cluster = "";
 
   @Option(
       names = "--name",
       paramLabel = "NAME",
       required = true,
       description = "Name of the backup. It must not exist yet.")
-  private String name;
+  private String name = "";
 
   @Option(
       names = "--order",
       paramLabel = "ID",
       description =
           "Idempotency key. Repeating the command with the same ID does not take a second backup.")
-  private String order;
+  private String order = UUID.randomUUID().toString();
 
   @Option(
       names = "--scheduled",
@@ -83,7 +83,7 @@ final class BackupCommand implements Callable<Integer> {
       defaultValue = "${env:RAFT_BACKUP_KEEP:-}",
       description =
           "A backup, with its folder, that is kept even if it has expired. Environment variable: RAFT_BACKUP_KEEP.")
-  private String spared;
+  private String spared = "";
 
   @Option(
       names = "--check",
@@ -91,7 +91,7 @@ final class BackupCommand implements Callable<Integer> {
       defaultValue = "${env:RAFT_BACKUP_CHECK:-}",
       description =
           "Backups, separated by commas, that the result lists as deleted if they no longer exist. Environment variable: RAFT_BACKUP_CHECK.")
-  private String checked;
+  private String checked = "";
 
   @Option(
       names = "--allow-unconfirmed",
@@ -109,21 +109,6 @@ final class BackupCommand implements Callable<Integer> {
       description =
           "Maximum rate in MiB per second at which the member writes its snapshot, and at which the snapshot is read. 0 means no limit. Default: ${DEFAULT-VALUE}")
   private int rate;
-
-  /** Called by picocli, which then sets the fields. */
-  private BackupCommand() {
-    spec = CommandSpec.create();
-    destination = new BackupStoreOptions();
-    access = new AdminApiOptions();
-    report = new ResultReporter();
-    keep = new RetentionOptions();
-    spared = "";
-    checked = "";
-    members = List.of();
-    cluster = "";
-    name = "";
-    order = UUID.randomUUID().toString();
-  }
 
   /**
    * The result that is reported to the caller of the command.

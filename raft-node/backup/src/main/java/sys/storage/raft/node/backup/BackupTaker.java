@@ -207,7 +207,7 @@ public final class BackupTaker {
       try {
         SnapshotOffer offer = calls.offer(candidate.member(), pace.mebibytesPerSecond());
         // The member may have restarted since it was confirmed, so its own word counts.
-        boolean confirmed = offer.confirmed().orElse(candidate.isCurrent());
+        boolean confirmed = offer.confirmed();
         if (!offer.clusterId().equals(clusterId)) {
           problems.add("%s belongs to cluster %s".formatted(candidate.member(), offer.clusterId()));
         } else if (confirmed || order.quorum.isOptional()) {

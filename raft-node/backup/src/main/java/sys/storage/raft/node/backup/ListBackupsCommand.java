@@ -31,8 +31,8 @@ final class ListBackupsCommand implements Callable<Integer> {
   private static final int FAILED = 1;
   private static final String ROW = "  %-40s %-21s %13s %12s  %s";
 
-  @Spec private CommandSpec spec;
-  @Mixin private BackupStoreOptions destination;
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private BackupStoreOptions destination = new BackupStoreOptions();
 
   @Option(names = "--json", description = "Prints one JSON object for each folder.")
   private boolean json;
@@ -42,12 +42,6 @@ final class ListBackupsCommand implements Callable<Integer> {
       arity = "0..1",
       description = "Lists only the clusters with this name, or only this folder.")
   private Optional<String> only = Optional.empty();
-
-  /** Called by picocli, which then sets the fields. */
-  private ListBackupsCommand() {
-    spec = CommandSpec.create();
-    destination = new BackupStoreOptions();
-  }
 
   record Folder(
       String cluster,

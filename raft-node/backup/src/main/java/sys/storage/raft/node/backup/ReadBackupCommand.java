@@ -32,9 +32,9 @@ final class ReadBackupCommand implements Callable<Integer> {
   private static final int FAILED = 1;
   private static final int ABSENT = 3;
 
-  @Spec private CommandSpec spec;
-  @Mixin private BackupStoreOptions destination;
-  @Mixin private PointInTimeOptions moment;
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private BackupStoreOptions destination = new BackupStoreOptions();
+  @Mixin private PointInTimeOptions moment = new PointInTimeOptions();
 
   @Option(
       names = "--backup",
@@ -42,7 +42,7 @@ final class ReadBackupCommand implements Callable<Integer> {
       required = true,
       description =
           "A backup with its folder, such as demo-1b2c3d4e/monday. Only a folder, or the name of a cluster, means its latest state, unless --time or --etcd-revision is given.")
-  private String backup;
+  private String backup = "";
 
   @Option(
       names = "--work-dir",
@@ -50,20 +50,10 @@ final class ReadBackupCommand implements Callable<Integer> {
       defaultValue = "${sys:java.io.tmpdir}",
       description =
           "Working directory with enough free space for a backup. Default: ${DEFAULT-VALUE}")
-  private Path directory;
+  private Path directory = Path.of("");
 
   @Parameters(paramLabel = "KEY", description = "The key to read.")
-  private String key;
-
-  /** Called by picocli, which then sets the fields. */
-  private ReadBackupCommand() {
-    spec = CommandSpec.create();
-    destination = new BackupStoreOptions();
-    moment = new PointInTimeOptions();
-    backup = "";
-    directory = Path.of("");
-    key = "";
-  }
+  private String key = "";
 
   @Override
   public Integer call() throws InterruptedException {

@@ -33,11 +33,11 @@ final class SendBackupCommand implements Callable<Integer> {
 
   private static final int FAILED = 1;
 
-  @Spec private CommandSpec spec;
-  @Mixin private BackupStoreOptions destination;
-  @Mixin private AdminApiOptions access;
-  @Mixin private ResultReporter report;
-  @Mixin private PointInTimeOptions moment;
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private BackupStoreOptions destination = new BackupStoreOptions();
+  @Mixin private AdminApiOptions access = new AdminApiOptions();
+  @Mixin private ResultReporter report = new ResultReporter();
+  @Mixin private PointInTimeOptions moment = new PointInTimeOptions();
 
   @Option(
       names = "--backup",
@@ -45,21 +45,21 @@ final class SendBackupCommand implements Callable<Integer> {
       required = true,
       description =
           "A backup with its folder, such as demo-1b2c3d4e/monday. Only a folder, or the name of a cluster, means its latest state, unless --time or --etcd-revision is given.")
-  private String backup;
+  private String backup = "";
 
   @Option(
       names = "--member",
       paramLabel = "URL",
       required = true,
       description = "Admin API URL of the member, such as http://host:9090.")
-  private URI member;
+  private URI member = URI.create("");
 
   @Option(
       names = "--member-name",
       paramLabel = "NAME",
       required = true,
       description = "Name of the member.")
-  private String name;
+  private String name = "";
 
   @Option(
       names = "--incarnation",
@@ -67,14 +67,14 @@ final class SendBackupCommand implements Callable<Integer> {
       required = true,
       description =
           "Incarnation of the member, as shown by /admin/status. A member with another incarnation is not changed.")
-  private UUID incarnation;
+  private UUID incarnation = new UUID(0, 0);
 
   @Option(
       names = "--cluster-id",
       paramLabel = "UUID",
       required = true,
       description = "ID of the new cluster. It must never have been used before.")
-  private UUID clusterId;
+  private UUID clusterId = incarnation;
 
   @Option(
       names = "--operator-epoch",
@@ -90,22 +90,7 @@ final class SendBackupCommand implements Callable<Integer> {
       description =
           "Working directory for the archived log. It needs free space for twice the size of the state. Default:"
               + " ${DEFAULT-VALUE}")
-  private Path directory;
-
-  /** Called by picocli, which then sets the fields. */
-  private SendBackupCommand() {
-    spec = CommandSpec.create();
-    destination = new BackupStoreOptions();
-    access = new AdminApiOptions();
-    report = new ResultReporter();
-    moment = new PointInTimeOptions();
-    directory = Path.of("");
-    backup = "";
-    member = URI.create("");
-    name = "";
-    incarnation = new UUID(0, 0);
-    clusterId = incarnation;
-  }
+  private Path directory = Path.of("");
 
   private ObjectNode result(Optional<RestoreReport> reached, Optional<String> warning) {
     ObjectNode result = Json.MAPPER.createObjectNode().put("clusterId", clusterId.toString());

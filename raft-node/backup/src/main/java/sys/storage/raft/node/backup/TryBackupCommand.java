@@ -30,16 +30,16 @@ final class TryBackupCommand implements Callable<Integer> {
   private static final int FAILED = 1;
   private static final int UNCONFIRMED = 3;
 
-  @Spec private CommandSpec spec;
-  @Mixin private BackupStoreOptions destination;
-  @Mixin private ResultReporter report;
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private BackupStoreOptions destination = new BackupStoreOptions();
+  @Mixin private ResultReporter report = new ResultReporter();
 
   @Option(
       names = "--backup",
       paramLabel = "NAME",
       required = true,
       description = "Name of the backup in the store, including its folder.")
-  private String backup;
+  private String backup = "";
 
   @Option(
       names = "--work-dir",
@@ -48,16 +48,7 @@ final class TryBackupCommand implements Callable<Integer> {
       description =
           "Working directory with free space for twice the size of the backup. The command creates a subdirectory in it and deletes it afterwards."
               + " Default: ${DEFAULT-VALUE}")
-  private Path directory;
-
-  /** Called by picocli, which then sets the fields. */
-  private TryBackupCommand() {
-    spec = CommandSpec.create();
-    destination = new BackupStoreOptions();
-    report = new ResultReporter();
-    backup = "";
-    directory = Path.of("");
-  }
+  private Path directory = Path.of("");
 
   /**
    * The result that is reported to the caller of the command.

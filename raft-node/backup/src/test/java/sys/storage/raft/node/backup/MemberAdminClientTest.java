@@ -73,8 +73,7 @@ class MemberAdminClientTest {
           reads.countDown();
           exchange.close();
         });
-    var offer =
-        new SnapshotOffer(new UUID(0, 1), "n0", 7, 5, 100, Optional.empty(), Optional.empty());
+    var offer = new SnapshotOffer(new UUID(0, 1), "n0", 7, 5, 100, Optional.empty(), true);
 
     try (var _ = calls.hold(member, offer)) {
       assertThat(reads.await(1, TimeUnit.MINUTES)).isTrue();

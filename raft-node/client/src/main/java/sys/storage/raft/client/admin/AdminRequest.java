@@ -231,17 +231,6 @@ public sealed interface AdminRequest {
       Optional<Boolean> skipRefusedQuotas)
       implements AdminRequest {
 
-    /** Describes a user that takes effect whole or not at all. */
-    public DeclareUser(
-        UUID clusterId,
-        long operatorEpoch,
-        String name,
-        String owner,
-        Optional<String> password,
-        List<UsersApi.Prefix> prefixes) {
-      this(clusterId, operatorEpoch, name, owner, password, prefixes, Optional.empty());
-    }
-
     @Override
     public String toString() {
       return "DeclareUser[name=" + name + "]";

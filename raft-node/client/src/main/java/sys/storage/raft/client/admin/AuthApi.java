@@ -2,7 +2,7 @@ package sys.storage.raft.client.admin;
 
 import sys.storage.raft.client.Answer;
 
-/** The admin call that sets up authentication. Releases up to 0.3.0 answer {@code not-found}. */
+/** The admin call that sets up authentication. */
 public interface AuthApi {
 
   /**

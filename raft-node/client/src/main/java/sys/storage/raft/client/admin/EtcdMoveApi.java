@@ -4,10 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
 import sys.storage.raft.client.Answer;
 
-/**
- * The admin calls that a move from or to etcd needs. Each call is idempotent. Members of releases
- * before feature level 12 answer with {@code not-found}.
- */
+/** The admin calls that a move from or to etcd needs. Each call is idempotent. */
 public interface EtcdMoveApi extends AdminApi, StandbyApi {
 
   /**

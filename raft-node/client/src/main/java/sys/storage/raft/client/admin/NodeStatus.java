@@ -41,17 +41,14 @@ import sys.storage.raft.client.Member;
  *     otherwise
  * @param limitProblem which sizes do not fit the limits of the member's cgroup, and what to do;
  *     absent otherwise
- * @param transfers the snapshots that this leader is sending; absent if there are none. They are
- *     not part of {@code peers}, where earlier releases refuse unknown fields
- * @param stateBytes the memory that the data takes; absent if the member has not loaded any, or its
- *     release is 0.3.0 or earlier
+ * @param transfers the snapshots that this leader is sending; absent if there are none
+ * @param stateBytes the memory that the data takes; absent if the member has not loaded any
  * @param auth absent if the member's release cannot require authentication
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 @JsonIgnoreProperties(ignoreUnknown = true)
 // Without this, Jackson would treat isLeader() as the getter of the field "leader".
 @JsonAutoDetect(isGetterVisibility = JsonAutoDetect.Visibility.NONE)
-@SuppressWarnings("InlineMeSuggester") // The client does not depend on Error Prone's annotations.
 public record NodeStatus(
     Member member,
     String state,
@@ -260,13 +257,7 @@ public record NodeStatus(
   @JsonInclude(JsonInclude.Include.NON_ABSENT)
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Archive(
-      String archiver, String until, long delayMillis, Optional<String> missingKey) {
-
-    /** Creates the progress of an archiver that has all keys. */
-    public Archive(String archiver, String until, long delayMillis) {
-      this(archiver, until, delayMillis, Optional.empty());
-    }
-  }
+      String archiver, String until, long delayMillis, Optional<String> missingKey) {}
 
   /**
    * The state of authentication on a member.

@@ -17,10 +17,8 @@ import sys.storage.raft.client.Login;
  * @param authority the CA certificates to trust, as PEM; if absent, the JVM's defaults
  * @param certificate a client certificate as PEM, if the primary requires one
  * @param key the private key of that certificate, as PEM
- * @param promotion absent means {@link PromotionMode#PLANNED}. A release before feature level 10
- *     refuses this field
- * @param kind absent means {@link PrimaryKind#RAFTCLUSTER}. A release before feature level 12
- *     refuses this field
+ * @param promotion absent means {@link PromotionMode#PLANNED}
+ * @param kind absent means {@link PrimaryKind#RAFTCLUSTER}
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record PrimaryAccess(
@@ -56,33 +54,17 @@ public record PrimaryAccess(
     }
   }
 
-  /** Creates the settings for a primary that is another cluster of this store. */
-  public PrimaryAccess(
-      String version,
-      List<String> endpoints,
-      Optional<Login> login,
-      Optional<String> authority,
-      Optional<String> certificate,
-      Optional<String> key,
-      Optional<PromotionMode> promotion) {
-    this(version, endpoints, login, authority, certificate, key, promotion, Optional.empty());
-  }
-
-  /** Creates the settings for the default promotion mode. */
-  public PrimaryAccess(
-      String version,
-      List<String> endpoints,
-      Optional<Login> login,
-      Optional<String> authority,
-      Optional<String> certificate,
-      Optional<String> key) {
-    this(version, endpoints, login, authority, certificate, key, Optional.empty());
-  }
-
   /** Returns the settings for a primary that requires no credentials. */
   public static PrimaryAccess of(String version, List<String> endpoints) {
     return new PrimaryAccess(
-        version, endpoints, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        version,
+        endpoints,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Returns these settings for a primary that is an etcd cluster. */

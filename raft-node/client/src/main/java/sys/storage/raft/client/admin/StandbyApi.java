@@ -2,10 +2,7 @@ package sys.storage.raft.client.admin;
 
 import sys.storage.raft.client.Answer;
 
-/**
- * The admin calls that make a cluster a standby or a primary. Each call is idempotent. Members of
- * releases before feature level 7 answer with {@code not-found}.
- */
+/** The admin calls that make a cluster a standby or a primary. Each call is idempotent. */
 public interface StandbyApi {
   /** Stores or deletes the primary's endpoints and credentials. Call this on every voter. */
   Answer<AdminResult.Standby> setPrimaryAccess(AdminRequest.SetPrimaryAccess request);

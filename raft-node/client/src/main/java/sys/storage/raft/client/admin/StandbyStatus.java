@@ -77,21 +77,6 @@ public record StandbyStatus(
      * go on. A person must act, as the message says.
      */
     public static final String REFUSED = "refused";
-
-    /** Creates the progress of a standby whose primary is a RaftCluster. */
-    public Copying(String state, String message, Optional<Long> delayMillis, long delayRevisions) {
-      this(state, message, delayMillis, delayRevisions, Optional.empty());
-    }
-
-    /** Creates the progress of a standby that offers no takeover. */
-    public Copying(
-        String state,
-        String message,
-        Optional<Long> delayMillis,
-        long delayRevisions,
-        Optional<EtcdSwitch> etcd) {
-      this(state, message, delayMillis, delayRevisions, etcd, Optional.empty());
-    }
   }
 
   /**
@@ -125,11 +110,6 @@ public record StandbyStatus(
 
     /** A switch was undone, and the leader has not yet seen etcd without this cluster's alarm. */
     public static final String UNDOING = "undoing";
-
-    /** Creates a step without a check or a confirmation. */
-    public EtcdSwitch(String step, boolean writesStopped) {
-      this(step, writesStopped, Optional.empty(), Optional.empty());
-    }
   }
 
   /**
@@ -159,15 +139,10 @@ public record StandbyStatus(
       boolean formerFenced,
       Optional<Long> etcdRevision,
       Optional<String> etcdAnswersAt) {
-    /** Creates a result without a replaced etcd that runs. */
-    public Promotion(
-        long revision, boolean lossless, boolean formerFenced, Optional<Long> etcdRevision) {
-      this(revision, lossless, formerFenced, etcdRevision, Optional.empty());
-    }
 
     /** Creates a result without etcd's number for the revision. */
     public Promotion(long revision, boolean lossless, boolean formerFenced) {
-      this(revision, lossless, formerFenced, Optional.empty());
+      this(revision, lossless, formerFenced, Optional.empty(), Optional.empty());
     }
   }
 

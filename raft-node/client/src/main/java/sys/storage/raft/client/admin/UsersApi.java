@@ -29,7 +29,6 @@ public interface UsersApi {
   /**
    * Confirms that a user matches its description.
    *
-   * @param hasPassword empty if the member runs release 0.5.0
    * @param refusedQuota why a quota was skipped, if the request allowed that
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -38,7 +37,7 @@ public interface UsersApi {
       boolean alreadyDone,
       boolean authEnabled,
       List<QuotaStatus> quotas,
-      Optional<Boolean> hasPassword,
+      boolean hasPassword,
       Optional<String> refusedQuota) {}
 
   /** The owner of each declared user, by the user's name. */

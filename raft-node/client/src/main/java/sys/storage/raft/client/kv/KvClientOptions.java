@@ -42,15 +42,9 @@ public record KvClientOptions(
     }
   }
 
-  /** Creates options with which the leader serves all reads. */
-  public KvClientOptions(
-      List<URI> endpoints, Duration deadline, Duration attemptTimeout, Optional<Login> login) {
-    this(endpoints, deadline, attemptTimeout, login, new ReadPreference.Leader());
-  }
-
   /** Creates options for a cluster without authentication. */
   public KvClientOptions(List<URI> endpoints, Duration deadline, Duration attemptTimeout) {
-    this(endpoints, deadline, attemptTimeout, Optional.empty());
+    this(endpoints, deadline, attemptTimeout, Optional.empty(), new ReadPreference.Leader());
   }
 
   /** Returns a copy of these options with the given credentials. */

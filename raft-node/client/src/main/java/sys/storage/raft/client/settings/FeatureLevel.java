@@ -7,55 +7,32 @@ import java.util.Arrays;
  * members support the new level; see docs/operate/upgrade.md.
  *
  * <p>Logs and snapshots store these numbers, so a released number never changes. To add a level,
- * add a constant with the next number, and name its release in docs/operate/upgrade.md.
+ * add a constant with the next number, and name its release in docs/operate/upgrade.md. If entries
+ * are executed differently from then on, name the old way in the engine's {@code Formerly}.
  *
  * <p>The releases 0.2.0 to 0.6.0 have the levels 10 to 14, in that order, and the next one has 15.
  * Earlier builds have no release number: commit 28b8301 has level 1, 9b0511d4 has level 4, and
  * 8df3dd63 has level 8.
  */
 public enum FeatureLevel {
-  /** A client's session is protected from eviction for two minutes. */
-  PROTECTED_SESSIONS(2),
   /** Leases, and the commands of the etcd API. */
   ETCD_API(3),
   /** Users and roles. */
   USERS(4),
   /** The log sets the history limits, and all members accept the same size of values. */
   REPLICATED_SETTINGS(5),
-  /** The clock decides how many revisions a restored cluster skips. */
-  REVISIONS_BY_CLOCK(6),
   /** A cluster can be a standby or have one. */
   STANDBY_CLUSTERS(7),
-  /** Reads of a command's own writes and of previous values count toward its size limit. */
-  ALL_READS_COUNTED(8),
-  /** A range counts only what it returns, and each deleted key counts with a minimum size. */
-  RESULTS_COUNTED(9),
   /** The cluster has a secret that backups do not contain. */
   CLUSTER_SECRET(10),
-  /** The revocation of a lease deletes as much as a range deletion may. */
-  WHOLE_REVOCATIONS(10),
-  /** A restored cluster's revisions have fewer than 16 digits. */
-  SHORT_REVISIONS(10),
-  /** The etcd API hashes only the keys, at any revision that can be read. */
-  HASHES_BY_REVISION(11),
-
   /** Members retain history beyond the replicated limits, and a client may compact it. */
   RETAINED_HISTORY(11),
   /** A standby's primary can be an etcd. */
   ETCD_PRIMARY(12),
-  /** Only the member that receives a transaction limits the number of its operations. */
-  LARGE_TRANSACTIONS(12),
-
   /** A copy of etcd records what its leaders have found out, and what a person has confirmed. */
   ETCD_FINDINGS(13),
-  /** Quotas for prefixes, and the users that a RaftUser declares. */
-  TENANTS(13),
-
   /** Leases and client sessions have holders, who share their limits fairly. */
   HOLDERS(14),
-
-  /** A deletion of any size is one revision, and a range's bounds may follow the longest key. */
-  WHOLE_DELETIONS(15),
 
   /** The log records for how long a lease has not been renewed since a change of leader. */
   SILENT_LEASES(15),

@@ -226,14 +226,6 @@ public final class MemberCredentials {
     return context(authorities);
   }
 
-  /**
-   * Creates a context for the client ports. It trusts the members' CAs too, because members call
-   * each other's client ports.
-   */
-  public SSLContext contextForClients() {
-    return context(allAuthorities());
-  }
-
   /** Returns the CAs of the client ports, which members call too. */
   public List<X509Certificate> allAuthorities() {
     return Stream.concat(authorities.stream(), clientAuthorities.stream()).toList();

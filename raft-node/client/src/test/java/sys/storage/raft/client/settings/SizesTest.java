@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class QuotaSizesTest {
+class SizesTest {
 
   @ParameterizedTest
   @CsvSource({
@@ -24,12 +24,12 @@ class QuotaSizesTest {
     "999999999999999Ti, 4611686018427387903"
   })
   void readsWhatKubernetesAndUsageWrite(String text, long bytes) {
-    assertThat(QuotaSizes.parse(text)).hasValue(bytes);
+    assertThat(Sizes.ofQuota(text)).hasValue(bytes);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "0", "0.0Mi", "-1", "1e3", "Mi", "5 iB", "1,000", "1Mi\n"})
   void refusesAnythingElse(String text) {
-    assertThat(QuotaSizes.parse(text)).isEmpty();
+    assertThat(Sizes.ofQuota(text)).isEmpty();
   }
 }

@@ -81,7 +81,7 @@ public sealed interface Message {
    * @param readRound the round of the heartbeat that is answered
    * @param commit the sender's commit index
    * @param promisedNanos how long after the heartbeat the sender will not vote for another
-   *     candidate; 0 if not stated, as by members of earlier releases
+   *     candidate; 0 if not stated
    */
   record HeartbeatResponse(Envelope envelope, long readRound, long commit, long promisedNanos)
       implements Message {}

@@ -34,18 +34,10 @@ public record AdminOperations(
       Function<MemberId, String> addresses,
       Predicate<MemberId> reachable,
       MemberStatusBuilder statusBuilder) {
-    this(new AdminPreconditions(node, addresses), mode, reachable, statusBuilder);
-  }
-
-  private AdminOperations(
-      AdminPreconditions preconditions,
-      SafetyMode mode,
-      Predicate<MemberId> reachable,
-      MemberStatusBuilder statusBuilder) {
     this(
-        new MembershipOperations(preconditions, mode),
-        new CatchUpOperation(preconditions),
-        new LeaveJointOperation(preconditions, reachable),
-        new MaintenanceOperations(preconditions, mode, statusBuilder));
+        new MembershipOperations(new AdminPreconditions(node, addresses), mode),
+        new CatchUpOperation(new AdminPreconditions(node, addresses)),
+        new LeaveJointOperation(new AdminPreconditions(node, addresses), reachable),
+        new MaintenanceOperations(new AdminPreconditions(node, addresses), mode, statusBuilder));
   }
 }

@@ -77,7 +77,7 @@ public final class DeclaredUsers {
               .filter(it -> it.quota().user().equals(wanted.name()))
               .map(Quotas.Counter::status)
               .toList(),
-          Optional.of(state.rights().accounts().passwordHash(wanted.name()).isPresent()),
+          state.rights().accounts().passwordHash(wanted.name()).isPresent(),
           refusals.stream().findFirst());
     } catch (EtcdFailure refused) {
       throw ProblemException.forbidden(

@@ -36,25 +36,6 @@ public final class MemberStatusBuilder {
   private final Supplier<Optional<String>> limitProblem;
 
   /**
-   * Creates the builder for a member that uses no TLS and is not part of a standby cluster.
-   *
-   * @param safetyMode the mode that the member was started with
-   */
-  public MemberStatusBuilder(RaftNode node, SafetyMode safetyMode, SafetyViolations violations) {
-    this(
-        node,
-        safetyMode,
-        violations,
-        Optional::empty,
-        () -> StandbyStatus.ORDINARY,
-        Optional::empty,
-        Optional::empty,
-        Optional::empty,
-        Optional::empty,
-        Optional::empty);
-  }
-
-  /**
    * Creates the builder.
    *
    * @param tls supplies the member's current TLS status

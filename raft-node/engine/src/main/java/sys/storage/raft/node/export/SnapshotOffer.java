@@ -12,9 +12,9 @@ import java.util.UUID;
  * @param index the last log index in the snapshot, which identifies the snapshot in later calls
  * @param revision the revision of the newest change in the snapshot
  * @param stateHash the hash of the keys with their revisions, the leases and the users, computed
- *     from the member's memory; absent if the member runs an earlier release
+ *     from the member's memory, if the member still knows it
  * @param confirmed whether a majority has confirmed that the snapshot has every write that was
- *     acknowledged before the call; absent if the member runs an earlier release
+ *     acknowledged before the call
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -25,4 +25,4 @@ public record SnapshotOffer(
     long revision,
     long sizeBytes,
     Optional<String> stateHash,
-    Optional<Boolean> confirmed) {}
+    boolean confirmed) {}

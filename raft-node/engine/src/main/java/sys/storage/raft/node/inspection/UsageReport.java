@@ -2,7 +2,6 @@ package sys.storage.raft.node.inspection;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
-import java.util.Optional;
 import sys.storage.raft.client.admin.QuotaStatus;
 import sys.storage.raft.node.state.command.KeyText;
 
@@ -15,7 +14,7 @@ import sys.storage.raft.node.state.command.KeyText;
  *     of the keys, writes or watches
  * @param rest the remainder of the total
  * @param quotas those that limit any key below the prefix, the fullest first
- * @param holders those who hold the most of each kind. Release 0.5.0 has neither them nor limits
+ * @param holders those who hold the most of each kind
  * @param limits the limits that are nearly reached
  * @param notes what the report lacks
  */
@@ -27,8 +26,8 @@ public record UsageReport(
     Row total,
     List<QuotaStatus> quotas,
     List<Client> clients,
-    Optional<List<Holding>> holders,
-    Optional<List<NearLimit>> limits,
+    List<Holding> holders,
+    List<NearLimit> limits,
     List<String> notes) {
 
   /**

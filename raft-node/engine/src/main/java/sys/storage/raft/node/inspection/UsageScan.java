@@ -210,8 +210,8 @@ public final class UsageScan {
         row(total),
         quotas,
         clients,
-        Optional.of(holders),
-        Optional.of(limits),
+        holders,
+        limits,
         notes);
   }
 

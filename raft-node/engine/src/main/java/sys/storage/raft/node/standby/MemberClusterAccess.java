@@ -7,7 +7,6 @@ import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.RetryableRefusal;
@@ -44,11 +43,6 @@ public record MemberClusterAccess(
 
   @Override
   public void execute(StandbyCommand command) throws IOException, InterruptedException {
-    if (!FeatureLevel.STANDBY_CLUSTERS.isActiveAt(state.featureLevel())) {
-      throw new IOException(
-          "standbys need feature level %d, but the cluster is at level %d: upgrade all its members"
-              .formatted(FeatureLevel.STANDBY_CLUSTERS.number(), state.featureLevel()));
-    }
     try {
       switch (store.execute(StandbyCodec.encode(command), Store.WhenBehind.FAIL).get()) {
         case CommandResult.Executed _ -> {}

@@ -108,7 +108,9 @@ public final class StandbyFiles implements StandbyStorage {
                 Optional.empty(),
                 etcd.authority(),
                 etcd.certificate(),
-                etcd.key()));
+                etcd.key(),
+                Optional.empty(),
+                Optional.empty()));
     replace(directory.resolve(FORMER_ETCD), out -> out.write(Json.MAPPER.writeValueAsBytes(kept)));
   }
 

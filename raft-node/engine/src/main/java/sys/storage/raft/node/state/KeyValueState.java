@@ -490,8 +490,7 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
   @Override
   public RevisionHash revisionHash() {
     Summary now = summary;
-    boolean keysOnly = FeatureLevel.HASHES_BY_REVISION.isActiveAt(now.featureLevel());
-    return new RevisionHash(keysOnly ? now.keysHash() : now.hash(), now.revision());
+    return new RevisionHash(now.keysHash(), now.revision());
   }
 
   @Override

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import sys.storage.raft.client.Problem;
@@ -78,7 +77,7 @@ public final class BackupRoutes {
               snapshot.revision(),
               snapshot.metadata().sizeBytes(),
               member.stateHashes().ofSnapshot(snapshot.metadata().index()).map(StateHash::text),
-              Optional.of(snapshot.isConfirmed()));
+              snapshot.isConfirmed());
       held.hold(snapshot);
       AdminJsonCodec.write(ctx, offer);
     } catch (CompletionException e) {

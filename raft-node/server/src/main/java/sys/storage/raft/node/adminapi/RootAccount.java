@@ -20,8 +20,8 @@ import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.store.Store;
 
 /**
- * Sets root's password and enables authentication. It uses the ordinary commands for users, which
- * earlier releases execute too. A repeated call continues an interrupted one. Thread-safe.
+ * Sets root's password and enables authentication. A repeated call continues an interrupted one.
+ * Thread-safe.
  */
 public final class RootAccount {
 

@@ -129,7 +129,9 @@ final class EtcdAccessOptions {
               login(),
               authority.map(this::certificates),
               certificate.map(this::certificates),
-              key.map(this::read));
+              key.map(this::read),
+              Optional.empty(),
+              Optional.empty());
       var _ = StandbyClientTls.context(access);
       return access.toEtcd();
     } catch (IllegalArgumentException | IOException e) {

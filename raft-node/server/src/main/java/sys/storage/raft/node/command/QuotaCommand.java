@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.client.admin.QuotaStatus;
-import sys.storage.raft.client.settings.QuotaSizes;
+import sys.storage.raft.client.settings.Sizes;
 import sys.storage.raft.etcd.api.InspectionGrpc;
 import sys.storage.raft.etcd.api.ListQuotasRequest;
 import sys.storage.raft.etcd.api.LocateRequest;
@@ -92,7 +92,7 @@ final class QuotaCommand extends InspectionCommand {
   }
 
   private static long parseSize(String text) {
-    return QuotaSizes.parse(text)
+    return Sizes.ofQuota(text)
         .orElseThrow(() ->
             new IllegalArgumentException(
                 "--bytes: '%s' is no size such as 100Mi or 2G; for no limit, leave the flag out"

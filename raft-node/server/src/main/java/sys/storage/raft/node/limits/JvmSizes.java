@@ -3,7 +3,9 @@ package sys.storage.raft.node.limits;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 import sys.storage.raft.client.settings.MemorySplit;
+import sys.storage.raft.client.settings.Sizes;
 
 /**
  * The sizes that a JVM's options set explicitly. The defaults in {@code jvm.options} do not count.
@@ -16,6 +18,8 @@ record JvmSizes(OptionalLong heap, OptionalLong data, OptionalLong processors) {
   static final String HEAP = "-Xmx";
   static final String DATA = "-XX:MaxDirectMemorySize=";
   static final String PROCESSORS = "-XX:ActiveProcessorCount=";
+
+  private static final Pattern HEXADECIMAL = Pattern.compile("^0x\\p{XDigit}+");
 
   /** Parses the options, because the JVM reports a rounded heap, which may seem not to fit. */
   static JvmSizes of(List<String> options) {
@@ -64,8 +68,8 @@ record JvmSizes(OptionalLong heap, OptionalLong data, OptionalLong processors) {
 
   /** The JVM has already checked the syntax. */
   private static long number(String text) {
-    int unit = "kmgt".indexOf(text.charAt(text.length() - 1)) + 1;
-    String digits = unit == 0 ? text : text.substring(0, text.length() - 1);
-    return (digits.startsWith("0x") ? Long.decode(digits) : Long.parseLong(digits)) << (10 * unit);
+    return Sizes.ofMemory(
+            HEXADECIMAL.matcher(text).replaceFirst(it -> Long.decode(it.group()).toString()))
+        .orElse(0);
   }
 }

@@ -3,18 +3,14 @@ package sys.storage.raft.node.limits;
 import com.google.common.base.Splitter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import sys.storage.raft.client.settings.MemorySplit;
+import sys.storage.raft.client.settings.Sizes;
 
 /** Translates variables into JVM options, as {@code bin/raft-node} does outside the image. */
 public final class JvmVariables {
   private static final String APPLIED = "-Draft.variablesApplied=true";
-  private static final Pattern SIZE =
-      Pattern.compile("(?<number>\\d+(\\.\\d+)?) ?((?<unit>[kmgt])i?)?b?");
   private static final long MOST_KIBIBYTES = 4L << 30;
 
   private JvmVariables() {}
@@ -55,13 +51,9 @@ public final class JvmVariables {
     if (text.isEmpty()) {
       return Optional.empty();
     }
-    Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
-    if (size.matches()) {
-      int power = size.group("unit") == null ? -1 : "kmgt".indexOf(size.group("unit"));
-      long kibibytes = Math.round(Double.parseDouble(size.group("number")) * Math.pow(1024, power));
-      if (kibibytes >= leastMebibytes << 10 && kibibytes <= MOST_KIBIBYTES) {
-        return Optional.of(kibibytes + "k");
-      }
+    long kibibytes = Math.round(Sizes.ofMemory(text).orElse(0) / 1024.0);
+    if (kibibytes >= leastMebibytes << 10 && kibibytes <= MOST_KIBIBYTES) {
+      return Optional.of(kibibytes + "k");
     }
     throw new IllegalArgumentException(
         "%s '%s' is not a size from %dm to 4t, such as 512m, 2Gi or 2GB"

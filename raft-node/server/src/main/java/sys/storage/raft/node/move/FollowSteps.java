@@ -77,9 +77,7 @@ public final class FollowSteps implements Steps.Step {
   private void equip(Leader leader) throws Failure, NotYet {
     int level = leader.status().featureLevel().map(NodeStatus.FeatureLevel::present).orElse(0);
     if (!FeatureLevel.ETCD_PRIMARY.isActiveAt(level)) {
-      throw new NotYet(
-          "the cluster reaches feature level %d once all its members run this release"
-              .formatted(FeatureLevel.ETCD_PRIMARY.number()));
+      throw new NotYet("the leader has not raised the feature level of the new cluster yet");
     }
     var request =
         new AdminRequest.SetPrimaryAccess(

@@ -1,10 +1,10 @@
 package sys.storage.raft.node.settings;
 
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
+import sys.storage.raft.client.settings.Durations;
 import sys.storage.raft.core.SafetyMode;
 
 /** Converts the usual spellings of a setting to its value. */
@@ -69,14 +69,10 @@ public final class Spellings {
   public static final class OfDuration implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
-      try {
-        return text.endsWith("ms")
-            ? Duration.ofMillis(Long.parseLong(text.substring(0, text.length() - "ms".length())))
-            : Duration.parse("PT" + text);
-      } catch (NumberFormatException | DateTimeParseException e) {
-        throw new TypeConversionException(
-            "'%s' is not a duration such as 500ms, 30s, 5m or 1h".formatted(text));
-      }
+      return Durations.parse(text)
+          .orElseThrow(() ->
+              new TypeConversionException(
+                  "'%s' is not a duration such as 500ms, 30s, 5m or 1h".formatted(text)));
     }
   }
 }

@@ -5,7 +5,6 @@ import com.google.protobuf.ByteString;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import sys.storage.raft.node.clientlog.RequestCounts;
 import sys.storage.raft.node.inspection.UsageReport;
@@ -19,15 +18,15 @@ import sys.storage.raft.node.state.command.KeyText;
  *
  * @param nanos the member's {@link System#nanoTime} when it read the counts
  * @param watches the number of watches by the {@link KeyText} at which their range begins
- * @param holders the largest holders on its ports. Release 0.5.0 sends neither them nor limits
+ * @param holders the largest holders on its ports
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MemberActivity(
     long nanos,
     List<RequestCounts.Count> requests,
     Map<String, Long> watches,
-    Optional<List<UsageReport.Holding>> holders,
-    Optional<List<UsageReport.NearLimit>> limits) {
+    List<UsageReport.Holding> holders,
+    List<UsageReport.NearLimit> limits) {
   public static final String PATH = "/admin/activity";
 
   private static final int MAX_WATCH_BYTES = 96 << 10;
@@ -39,8 +38,8 @@ public record MemberActivity(
         System.nanoTime(),
         requests.read(),
         byStart(watched, Key.MAX_BYTES),
-        Optional.of(Holdings.largest(holdings.ofPorts(), UsageScan.MAX_ROWS)),
-        Optional.of(holdings.nearLimitsOfPorts(member)));
+        Holdings.largest(holdings.ofPorts(), UsageScan.MAX_ROWS),
+        holdings.nearLimitsOfPorts(member));
   }
 
   /**

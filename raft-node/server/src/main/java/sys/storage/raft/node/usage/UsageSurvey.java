@@ -108,9 +108,9 @@ public final class UsageSurvey {
         .forEach(
             (member, after) -> addRates(Objects.requireNonNull(before.get(member)), after, rates));
     Stream<UsageReport.Holding> ofPorts =
-        before.values().stream().flatMap(it -> it.holders().orElse(List.of()).stream());
+        before.values().stream().flatMap(it -> it.holders().stream());
     var limits = new ArrayList<>(holdings.nearLimitsOfState(store.node().self().name()));
-    before.values().forEach(it -> it.limits().ifPresent(limits::addAll));
+    before.values().forEach(it -> limits.addAll(it.limits()));
     limits.sort(Comparator.comparingDouble(UsageReport.NearLimit::usedRatio).reversed());
     return scan.report(
         rates.entrySet().stream()
@@ -152,7 +152,7 @@ public final class UsageSurvey {
                 : peers.read(member, MemberActivity.PATH, MemberActivity.class));
       } catch (IOException _) {
         notes.add(
-            "The watches and requests of %s are missing, because it does not answer or runs an earlier release."
+            "The watches and requests of %s are missing, because it does not answer."
                 .formatted(member.name()));
       }
     }

@@ -29,9 +29,7 @@ public final class UsageTable {
       print(report.quotas(), out);
       out.println();
     }
-    report
-        .holders()
-        .ifPresent(holders -> printHolders(holders, report.limits().orElse(List.of()), out));
+    printHolders(report.holders(), report.limits(), out);
     if (report.clients().isEmpty()) {
       out.println("No client completed a request meanwhile. To look for longer, pass --sample.");
       return;

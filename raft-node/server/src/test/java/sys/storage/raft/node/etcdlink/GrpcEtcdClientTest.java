@@ -111,7 +111,14 @@ class GrpcEtcdClientTest {
     Optional<String> none = Optional.empty();
     var access =
         new PrimaryAccess(
-            "1", List.of(etcd.url()), Optional.of(new Login("root", "p")), none, none, none);
+            "1",
+            List.of(etcd.url()),
+            Optional.of(new Login("root", "p")),
+            none,
+            none,
+            none,
+            Optional.empty(),
+            Optional.empty());
     try (var root = new GrpcEtcdClient(access, PATIENCE)) {
       var _ = root.head();
       var _ = root.head();

@@ -84,7 +84,9 @@ class RealEtcdLinkTest {
         login,
         Optional.of(Files.readString(authority.file(root))),
         Optional.of(TestAuthority.pem(issued.certificate())),
-        Optional.of(TestAuthority.pem(issued.keys().getPrivate())));
+        Optional.of(TestAuthority.pem(issued.keys().getPrivate())),
+        Optional.empty(),
+        Optional.empty());
   }
 
   @BeforeEach

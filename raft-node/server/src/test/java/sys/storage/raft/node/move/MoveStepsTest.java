@@ -296,7 +296,8 @@ class MoveStepsTest {
             "the leader's words",
             delay,
             3,
-            step.map(it -> new EtcdSwitch(it, false, Optional.empty(), asked)));
+            step.map(it -> new EtcdSwitch(it, false, Optional.empty(), asked)),
+            Optional.empty());
     return new StandbyStatus(
         role,
         1,

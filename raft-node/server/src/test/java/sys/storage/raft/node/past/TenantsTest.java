@@ -142,7 +142,8 @@ class TenantsTest {
                 name,
                 "owner",
                 Optional.of("secret"),
-                List.of(new UsersApi.Prefix(prefix, true, true, 10, 0))));
+                List.of(new UsersApi.Prefix(prefix, true, true, 10, 0)),
+                Optional.empty()));
   }
 
   private static Map<String, String> remove(InspectedStore store, String owner) {

@@ -56,7 +56,8 @@ class PromotionTest {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        Optional.of(mode));
+        Optional.of(mode),
+        Optional.empty());
   }
 
   @Test

@@ -56,7 +56,8 @@ record Region(TestCluster cluster) implements AutoCloseable {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            Optional.of(PromotionMode.AUTOMATIC)));
+            Optional.of(PromotionMode.AUTOMATIC),
+            Optional.empty()));
   }
 
   void follow(Region primary) {

@@ -52,7 +52,9 @@ public class StandbyTlsTest {
         login,
         Optional.of(authority),
         own.map(it -> TestAuthority.pem(it.certificate())),
-        own.map(it -> TestAuthority.pem(it.keys().getPrivate())));
+        own.map(it -> TestAuthority.pem(it.keys().getPrivate())),
+        Optional.empty(),
+        Optional.empty());
   }
 
   @Test

@@ -8,6 +8,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.raft.client.settings.Durations;
 
 /** The options that all fault injection commands share. */
 final class FaultOptions {
@@ -57,31 +58,15 @@ final class FaultOptions {
   static final class DurationConverter implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
-      Duration duration = parse(text);
+      Duration duration =
+          Durations.parse(text)
+              .orElseThrow(() ->
+                  new TypeConversionException(
+                      "'%s' is not a duration such as 200ms, 30s, 5m or 1h".formatted(text)));
       if (!duration.isPositive() || duration.compareTo(LONGEST) > 0) {
         throw new TypeConversionException("'%s' is outside 1ms..1h".formatted(text));
       }
       return duration;
-    }
-
-    private static Duration parse(String text) {
-      try {
-        int digits = 0;
-        while (digits < text.length() && Character.isDigit(text.charAt(digits))) {
-          digits++;
-        }
-        long number = Long.parseLong(text.substring(0, digits));
-        return switch (text.substring(digits)) {
-          case "ms" -> Duration.ofMillis(number);
-          case "s" -> Duration.ofSeconds(number);
-          case "m" -> Duration.ofMinutes(number);
-          case "h" -> Duration.ofHours(number);
-          case String _ -> throw new NumberFormatException(text);
-        };
-      } catch (NumberFormatException | ArithmeticException e) {
-        throw new TypeConversionException(
-            "'%s' is not a duration such as 200ms, 30s, 5m or 1h".formatted(text));
-      }
     }
   }
 }

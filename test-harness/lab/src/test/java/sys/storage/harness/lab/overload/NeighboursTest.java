@@ -126,10 +126,7 @@ final class NeighboursTest {
     await("the room that the leak has held")
         .atMost(Cluster.LIMIT)
         .until(
-            () ->
-                usage(member).limits().orElseThrow().stream()
-                    .map(UsageReport.NearLimit::limit)
-                    .toList(),
+            () -> usage(member).limits().stream().map(UsageReport.NearLimit::limit).toList(),
             near -> List.of(Limit.LEASES.label(), Limit.SESSIONS.label()).containsAll(near));
   }
 
@@ -183,13 +180,11 @@ final class NeighboursTest {
 
   private void assertIsNamed(LocalMembers.Node member, Limit limit, Leak leak) throws IOException {
     UsageReport report = usage(member);
-    assertThat(report.limits().orElseThrow())
+    assertThat(report.limits())
         .filteredOn(it -> it.limit().equals(limit.label()))
         .extracting(UsageReport.NearLimit::holder)
         .containsExactly(leak.holder());
-    assertThat(report.holders().orElseThrow())
-        .extracting(UsageReport.Holding::holder)
-        .contains(leak.holder());
+    assertThat(report.holders()).extracting(UsageReport.Holding::holder).contains(leak.holder());
     assertThat(report.rest().watches()).as("the watches in the rest").isLessThan(200);
     try (var root = new Application(member, Users.ROOT)) {
       assertThat(root.send(metricsPort, Leak.SHARED_ADDRESS, "GET /metrics", "").body())

@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 
 /**
  * Parses a flat JSON object whose values are strings, lists of strings, integers, booleans or null.
- * A history line needs nothing else, so other values are rejected.
+ * A history line needs nothing else, so other values are rejected. Jackson is not used, because the
+ * checker runs from one jar, with no other library.
  */
 final class Json {
 

@@ -27,7 +27,7 @@ final class StateMutants {
             "a large lease ends in several revisions",
             "Readers see a part of its keys.",
             killedBy("DeletionsAreWhole", "WatchesSurviveDeletions"),
-            server("state.etcd.EtcdExecutor", new CallGives("revoke", "isActiveAt", false))),
+            server("state.etcd.EtcdExecutor", new CallGives("revoke", "holdsAt", true))),
         mutant(
             "a deletion that the history omits is hidden from its watches",
             "Their clients keep the deleted keys for ever.",
@@ -111,8 +111,7 @@ final class StateMutants {
             "a large transaction is executed at every feature level",
             "A member of an earlier release refuses the transaction, and lacks its writes.",
             killedBy("OldEntriesKeepTheirEffect"),
-            server(
-                "state.command.EtcdChecks", new CallGives("checkCommitted", "isActiveAt", true))),
+            server("state.command.EtcdChecks", new CallGives("checkCommitted", "holdsAt", false))),
         mutant(
             "a transaction reads the history that its member retains",
             "A member with less memory refuses the transaction, and lacks its write.",

@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import sys.storage.harness.simulation.choice.Draws;
+import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.core.Event;
 import sys.storage.raft.core.Reply;
 import sys.storage.raft.core.SafetyMode;
@@ -97,7 +98,17 @@ public final class SimulatedProcess {
             mode,
             member -> "http://%s:9090".formatted(member.name()),
             member -> surroundings.connects(id(), member),
-            new MemberStatusBuilder(node, mode, violations));
+            new MemberStatusBuilder(
+                node,
+                mode,
+                violations,
+                Optional::empty,
+                () -> StandbyStatus.ORDINARY,
+                Optional::empty,
+                Optional::empty,
+                Optional::empty,
+                Optional::empty,
+                Optional::empty));
     node.start(around);
     // A member behind a slow link is promised to catch up only while the volume has room.
     new SmallVolume(life, setUp)

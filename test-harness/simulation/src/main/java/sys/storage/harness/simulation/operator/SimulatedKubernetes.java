@@ -26,6 +26,9 @@ import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.SafetyMode;
 import sys.storage.raftcluster.operator.observe.KubernetesObjects;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
+import sys.storage.raftcluster.operator.observe.ObservedPrimary;
+import sys.storage.raftcluster.operator.observe.ObservedRollout;
+import sys.storage.raftcluster.operator.observe.ObservedTls;
 import sys.storage.raftcluster.operator.observe.ObservedWorkload;
 import sys.storage.raftcluster.operator.observe.Readiness;
 import sys.storage.raftcluster.operator.workload.DisruptionBudget;
@@ -374,7 +377,11 @@ public final class SimulatedKubernetes {
             Map.of(),
             Map.of(),
             Collections.emptySortedSet(),
-            AdminSecrets.NONE),
+            AdminSecrets.NONE,
+            ObservedTls.PLAIN,
+            ObservedPrimary.NONE,
+            ObservedRollout.COMPLETE,
+            Optional.empty()),
         pods(),
         claims.observed(ordinal -> pods.containsKey(ordinal)),
         readers.observed());

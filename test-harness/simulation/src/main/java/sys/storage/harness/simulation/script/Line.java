@@ -210,7 +210,7 @@ final class Line {
 
   Duration duration() {
     Duration duration =
-        Durations.parse(text()).orElseThrow(() -> expected("a time, as 300ms, 50us or 2s"));
+        Times.parse(text()).orElseThrow(() -> expected("a time, as 300ms, 50us or 2s"));
     next++;
     return duration;
   }

@@ -96,22 +96,21 @@ final class MachineWords {
       case Crash(String node, Survival survival, var downFor) ->
           "crash " + node + write(survival) + lasting(downFor);
       case Pause(String node, var length) -> "pause " + node + lasting(length);
-      case Suspend(String node, var length) ->
-          "suspend " + node + " for " + Durations.format(length);
+      case Suspend(String node, var length) -> "suspend " + node + " for " + Times.format(length);
       case Resume(String node) -> "resume " + node;
       case Wipe(String node) -> "wipe " + node;
       case Copy(String node) -> "copy " + node;
       case DiskIs(String node, DiskState state) -> "disk " + node + " " + Line.word(state);
       case DiskTakes(String node, var slowest) ->
-          "disk " + node + " takes " + Durations.format(slowest);
+          "disk " + node + " takes " + Times.format(slowest);
       case DiskSyncsOne(String node) -> "disk " + node + " syncs-one";
       case Damage(String node) -> "damage " + node;
-      case Leap(String node, var by) -> "leap " + node + " " + Durations.format(by);
+      case Leap(String node, var by) -> "leap " + node + " " + Times.format(by);
       case Campaign(String node) -> "campaign " + node;
       case ElectionTimeout(String node, var decided) ->
-          "election-timeout " + node + " " + decided.map(Durations::format).orElse("drawn");
+          "election-timeout " + node + " " + decided.map(Times::format).orElse("drawn");
       case SetElectionTimeout(String node, var length) ->
-          "set-election-timeout " + node + " " + Durations.format(length);
+          "set-election-timeout " + node + " " + Times.format(length);
       case Snapshot(String node) -> "snapshot " + node;
       case ShortenLog(String node) -> "shorten-log " + node;
       case Unreachable(String peer, String node) -> "unreachable " + peer + " at " + node;
@@ -127,6 +126,6 @@ final class MachineWords {
   }
 
   private static String lasting(Optional<java.time.Duration> length) {
-    return length.map(time -> " for " + Durations.format(time)).orElse("");
+    return length.map(time -> " for " + Times.format(time)).orElse("");
   }
 }

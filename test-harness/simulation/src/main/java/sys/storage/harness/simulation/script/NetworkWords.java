@@ -91,7 +91,7 @@ final class NetworkWords {
     line.require("to");
     Duration slowest = line.duration();
     if (slowest.compareTo(fastest) < 0) {
-      throw line.before("a delay that is not shorter than " + Durations.format(fastest));
+      throw line.before("a delay that is not shorter than " + Times.format(fastest));
     }
     return new NetworkOptions(loss, doubling, fastest.toNanos(), slowest.toNanos());
   }
@@ -126,8 +126,8 @@ final class NetworkWords {
               .formatted(
                   options.loss(),
                   options.duplication(),
-                  Durations.format(Duration.ofNanos(options.fastestNanos())),
-                  Durations.format(Duration.ofNanos(options.slowestNanos())));
+                  Times.format(Duration.ofNanos(options.fastestNanos())),
+                  Times.format(Duration.ofNanos(options.slowestNanos())));
     };
   }
 

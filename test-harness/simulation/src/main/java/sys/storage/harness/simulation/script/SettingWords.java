@@ -150,7 +150,7 @@ final class SettingWords {
 
   private static String write(Option option, double value) {
     return switch (option.unit()) {
-      case TIME -> Durations.format(Duration.ofNanos((long) value));
+      case TIME -> Times.format(Duration.ofNanos((long) value));
       case COUNT -> Long.toString((long) value);
       case SHARE -> Double.toString(value);
       case MODE -> Setting.mode(value).text();

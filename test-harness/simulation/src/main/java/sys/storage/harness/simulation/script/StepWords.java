@@ -70,13 +70,13 @@ final class StepWords {
 
   private static String write(FlowStep step) {
     return switch (step) {
-      case Run(Duration length) -> "run " + Durations.format(length);
-      case At(Duration time, Step timed) -> "at " + Durations.format(time) + " " + write(timed);
+      case Run(Duration length) -> "run " + Times.format(length);
+      case At(Duration time, Step timed) -> "at " + Times.format(time) + " " + write(timed);
       case Until(Fact fact, Duration within) ->
-          "until " + FactWords.write(fact) + " within " + Durations.format(within);
+          "until " + FactWords.write(fact) + " within " + Times.format(within);
       case Expect(Fact fact) -> "expect " + FactWords.write(fact);
       case Calm() -> "calm";
-      case StayCalm(Duration length) -> "stay-calm " + Durations.format(length);
+      case StayCalm(Duration length) -> "stay-calm " + Times.format(length);
     };
   }
 }

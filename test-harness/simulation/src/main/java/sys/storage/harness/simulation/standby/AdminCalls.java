@@ -113,7 +113,7 @@ final class AdminCalls implements BackupSource {
               snapshot.revision(),
               size,
               Optional.of(member.state().hash().text()),
-              Optional.of(confirmed));
+              confirmed);
       offered.put(offer, snapshot.read(0, Math.toIntExact(size)));
       return offer;
     }

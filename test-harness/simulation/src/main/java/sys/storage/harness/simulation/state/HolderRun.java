@@ -35,6 +35,7 @@ import sys.storage.raft.node.state.command.CommandCodec;
 import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.EtcdCommand.Kind;
+import sys.storage.raft.node.state.command.Formerly;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.Outcome;
@@ -84,7 +85,7 @@ final class HolderRun {
    */
   void run() {
     try {
-      raiseTo(FeatureLevel.TENANTS.number());
+      raiseTo(Formerly.NO_TENANTS.endedAt());
       for (int older = draws.below(2) * draws.below(LIMIT / 2); older > 0; older--) {
         leases.put(nextIndex(), Holder.NOBODY);
         asCluster(Kind.LEASE_GRANT, grantOf(nextIndex()));

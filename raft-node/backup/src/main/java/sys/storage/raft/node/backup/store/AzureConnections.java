@@ -24,7 +24,8 @@ import software.amazon.awssdk.http.SdkHttpRequest;
 
 /**
  * Lets Microsoft's library use {@link BucketConnections}, so that proxies, CAs and timeouts work as
- * they do for S3. Its own client would also bring a second version of Netty.
+ * they do for S3. Its own clients do not fit: one brings a second version of Netty, and the JDK's
+ * sends no password to a proxy for HTTPS.
  */
 record AzureConnections(SdkHttpClient connections) implements HttpClient {
 

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  *
  * <p>A proxy is an {@code http} URL with a host, a port, and optionally a user and a password.
  * {@code NO_PROXY} lists hosts, domains such as {@code .svc}, and networks such as {@code
- * 10.96.0.0/12}. Calls to STS follow the same variables.
+ * 10.96.0.0/12}. Calls to STS follow the same variables. The SDK for S3 reads them too, but it
+ * knows no networks, and those are what Kubernetes clusters list.
  */
 record ProxyVariables(Map<String, String> environment) {
   private static final Pattern PROXY =

@@ -124,7 +124,8 @@ public final class EtcdReplicator implements AutoCloseable {
                 step,
                 alarms.writesStopped() || step.equals(EtcdSwitch.AWAITING_SHUTDOWN),
                 checked,
-                code.map(it -> new StandbyStatus.Confirmation(it, confirmations.has(it))))));
+                code.map(it -> new StandbyStatus.Confirmation(it, confirmations.has(it))))),
+        Optional.empty());
   }
 
   private String switchStep(Lineage lineage, Report last, Optional<EtcdHandOver> current) {

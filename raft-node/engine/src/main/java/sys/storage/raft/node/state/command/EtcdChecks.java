@@ -91,7 +91,7 @@ public final class EtcdChecks {
 
   /** A page begins at the last key of the previous one, followed by a zero byte. */
   private static int boundBytes(int featureLevel) {
-    return Key.MAX_BYTES + (FeatureLevel.WHOLE_DELETIONS.isActiveAt(featureLevel) ? 1 : 0);
+    return Key.MAX_BYTES + (Formerly.SHORT_BOUNDS.holdsAt(featureLevel) ? 0 : 1);
   }
 
   private static void checkKey(ByteString key, int maxBytes) throws EtcdFailure {
@@ -105,7 +105,7 @@ public final class EtcdChecks {
 
   /** Checks a transaction from the log. No member's own limit applies, so all members agree. */
   public static void checkCommitted(TxnRequest txn, int featureLevel) throws EtcdFailure {
-    boolean unlimited = FeatureLevel.LARGE_TRANSACTIONS.isActiveAt(featureLevel);
+    boolean unlimited = !Formerly.SMALL_TRANSACTIONS.holdsAt(featureLevel);
     checkParts(txn, unlimited ? Integer.MAX_VALUE : FORMER_MAX_OPERATIONS, false, featureLevel);
     checkWrites(txn, UnaryOperator.identity());
   }

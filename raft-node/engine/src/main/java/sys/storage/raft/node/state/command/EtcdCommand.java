@@ -85,11 +85,6 @@ public final class EtcdCommand {
       this.number = number;
       this.parser = parser;
     }
-
-    /** Whether the command belongs to the Auth service. */
-    public boolean changesAccounts() {
-      return number >= AUTH_ENABLE.number && number <= ROLE_REVOKE_PERMISSION.number;
-    }
   }
 
   private EtcdCommand() {}

@@ -13,6 +13,7 @@ import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
+import sys.storage.raft.node.state.command.Formerly;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.command.KeyValue;
@@ -83,8 +84,8 @@ final class EtcdCommandDataBudget {
     this.estimates = estimates;
     this.keyspace = keyspace;
     this.featureLevel = featureLevel;
-    this.countsAllReads = FeatureLevel.ALL_READS_COUNTED.isActiveAt(featureLevel);
-    this.countsResults = FeatureLevel.RESULTS_COUNTED.isActiveAt(featureLevel);
+    this.countsAllReads = !Formerly.SOME_READS_UNCOUNTED.holdsAt(featureLevel);
+    this.countsResults = !Formerly.SCANS_COUNTED.holdsAt(featureLevel);
   }
 
   void add(PutRequest put) throws EtcdFailure {
@@ -138,7 +139,7 @@ final class EtcdCommandDataBudget {
     if (!countsAllReads) {
       addSlices(range, keyspace.revision(), ALL);
     } else if (!range.isEmpty()) {
-      if (request.getPrevKv() || !FeatureLevel.WHOLE_DELETIONS.isActiveAt(featureLevel)) {
+      if (request.getPrevKv() || Formerly.LIMITED_DELETIONS.holdsAt(featureLevel)) {
         int unreturned = countsResults ? MIN_DELETED_BYTES : 0;
         addStored(
             range,

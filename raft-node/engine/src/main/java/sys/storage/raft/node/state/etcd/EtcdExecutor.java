@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.AuthEnableResponse;
 import sys.storage.raft.etcd.api.CompactionRequest;
 import sys.storage.raft.etcd.api.CompactionResponse;
@@ -53,6 +52,7 @@ import sys.storage.raft.node.state.command.EtcdChecks;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
+import sys.storage.raft.node.state.command.Formerly;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.command.KeyValue;
@@ -150,8 +150,8 @@ public final class EtcdExecutor {
   }
 
   private Tenants tenants() throws EtcdFailure {
-    if (!FeatureLevel.TENANTS.isActiveAt(featureLevel)) {
-      throw new EtcdFailure(Reason.MALFORMED); // An old log must replay as it first ran.
+    if (Formerly.NO_TENANTS.holdsAt(featureLevel)) {
+      throw new EtcdFailure(Reason.MALFORMED);
     }
     return new Tenants(keyspace.rights().accounts(), keyspace.quotas().limits());
   }
@@ -374,8 +374,8 @@ public final class EtcdExecutor {
 
   /** Applies rule 47 in docs/internals/protocol.md. */
   private Holder admittedHolder(LimitedGrantRequest request, Caller caller) throws EtcdFailure {
-    if (!FeatureLevel.HOLDERS.isActiveAt(featureLevel)) {
-      throw new EtcdFailure(Reason.MALFORMED); // An old log must replay as it first ran.
+    if (Formerly.NO_HOLDERS.holdsAt(featureLevel)) {
+      throw new EtcdFailure(Reason.MALFORMED);
     }
     Holder holder = keyspace.rights().accounts().holder(caller, request.getAddress());
     Ledger leases = keyspace.leases().holders();
@@ -400,8 +400,8 @@ public final class EtcdExecutor {
   }
 
   private LeaseRevokeResponse record(LeaseSilenceRequest news) throws EtcdFailure {
-    if (!FeatureLevel.SILENT_LEASES.isActiveAt(featureLevel)) {
-      throw new EtcdFailure(Reason.MALFORMED); // An old log must replay as it first ran.
+    if (Formerly.NO_LEASE_SILENCE.holdsAt(featureLevel)) {
+      throw new EtcdFailure(Reason.MALFORMED);
     }
     keyspace.leases().silence().record(news, keyspace.leases().ids());
     return LeaseRevokeResponse.getDefaultInstance();
@@ -412,10 +412,10 @@ public final class EtcdExecutor {
     if (!keyspace.leases().has(id)) {
       throw new EtcdFailure(Reason.LEASE_NOT_FOUND);
     }
-    if (FeatureLevel.WHOLE_DELETIONS.isActiveAt(featureLevel)) {
-      changed = keyspace.deleteKeysOf(id) > 0;
-    } else {
+    if (Formerly.LIMITED_DELETIONS.holdsAt(featureLevel)) {
       deleteFirstKeysOf(id);
+    } else {
+      changed = keyspace.deleteKeysOf(id) > 0;
     }
     if (keyspace.leases().keysOf(id, 1).isEmpty()) {
       keyspace.leases().revoke(id);
@@ -425,7 +425,7 @@ public final class EtcdExecutor {
 
   /** Deletes as many keys of a lease as one revocation does at the lower feature levels. */
   private void deleteFirstKeysOf(long lease) {
-    boolean whole = FeatureLevel.WHOLE_REVOCATIONS.isActiveAt(featureLevel);
+    boolean whole = !Formerly.FEW_KEYS_PER_REVOCATION.holdsAt(featureLevel);
     int leastBytes = whole ? EtcdCommandDataBudget.MIN_DELETED_BYTES : 0;
     int bytes = 0;
     for (int keys = 0; whole || keys < FORMER_KEYS_PER_REVOCATION; keys += KEYS_PER_READ) {

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.Optional;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.fairness.Holder;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.Command;
@@ -14,6 +13,7 @@ import sys.storage.raft.node.state.command.Command.ClientSequence;
 import sys.storage.raft.node.state.command.CommandCodec;
 import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdCommand;
+import sys.storage.raft.node.state.command.Formerly;
 import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.Outcome;
 import sys.storage.raft.node.state.command.Outcome.Rejected.Reason;
@@ -39,10 +39,10 @@ public final class DeduplicatingExecutor {
     Command command;
     try {
       call =
-          FeatureLevel.USERS.isActiveAt(level())
-              ? CommandWithCaller.decode(payload)
-              : new CommandWithCaller(Caller.ANONYMOUS, CommandWithCaller.Origin.UNKNOWN, payload);
-      if (FeatureLevel.ETCD_API.isActiveAt(level()) && EtcdCommand.isOne(call.command())) {
+          Formerly.NO_CALLERS.holdsAt(level())
+              ? new CommandWithCaller(Caller.ANONYMOUS, CommandWithCaller.Origin.UNKNOWN, payload)
+              : CommandWithCaller.decode(payload);
+      if (!Formerly.NO_ETCD_COMMANDS.holdsAt(level()) && EtcdCommand.isOne(call.command())) {
         return EtcdExecutor.execute(call.command(), call.caller(), keyspace, level());
       }
       command = CommandCodec.decode(call.command());
@@ -56,13 +56,12 @@ public final class DeduplicatingExecutor {
       return OutcomeCodec.encode(execute(command, call.caller(), keyspace));
     }
     // Permissions are checked before the session (rule 23 in docs/internals/protocol.md), for two
-    // reasons.
-    // Only a user with permission may see a stored reply. Also, a denial must not be stored,
+    // reasons. Only a user with permission may see a stored reply. And a denial must not be stored,
     // because a retry would then fail even after the permission is granted.
     Optional<Outcome> refusal =
-        FeatureLevel.REPLICATED_SETTINGS.isActiveAt(level())
-            ? CommandAuthorizer.refusal(command, call.caller(), keyspace)
-            : Optional.empty();
+        Formerly.SESSION_BEFORE_PERMISSION.holdsAt(level())
+            ? Optional.empty()
+            : CommandAuthorizer.refusal(command, call.caller(), keyspace);
     return refusal.isPresent()
         ? OutcomeCodec.encode(refusal.get())
         : executeOnce(command, call, session.get(), clockMillis, keyspace);

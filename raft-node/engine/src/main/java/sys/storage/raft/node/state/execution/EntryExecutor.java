@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.client.admin.StandbyStatus.Promotion;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.node.state.command.Formerly;
 import sys.storage.raft.node.state.format.SnapshotBody;
 import sys.storage.raft.node.state.lineage.ClusterRole;
 import sys.storage.raft.node.state.lineage.ClusterRoleState;
@@ -76,7 +76,7 @@ public final class EntryExecutor implements AutoCloseable {
   public byte[] execute(Entry entry) throws IOException {
     switch (entry.kind()) {
       case COMMAND -> {
-        if (!FeatureLevel.STANDBY_CLUSTERS.isActiveAt(data.sessions().level())
+        if (Formerly.NO_STANDBY_COMMANDS.holdsAt(data.sessions().level())
             || !StandbyCodec.isOne(entry)) {
           return lineage.standing().acceptsWrites()
               ? data.execute(entry, clockAt(entry))

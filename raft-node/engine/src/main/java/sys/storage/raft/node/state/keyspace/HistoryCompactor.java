@@ -2,6 +2,7 @@ package sys.storage.raft.node.state.keyspace;
 
 import java.util.OptionalLong;
 import sys.storage.raft.client.settings.FeatureLevel;
+import sys.storage.raft.node.state.command.Formerly;
 import sys.storage.raft.node.state.history.History;
 import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.HistoryPins;
@@ -319,7 +320,7 @@ public final class HistoryCompactor {
       oldestForAll = newest;
       agreed = true;
     }
-    if (compacted.isEmpty() && FeatureLevel.RETAINED_HISTORY.isActiveAt(level)) {
+    if (compacted.isEmpty() && !Formerly.NO_RETAINED_HISTORY.holdsAt(level)) {
       compacted = OptionalLong.of(oldestForAll);
     }
     limits = named;

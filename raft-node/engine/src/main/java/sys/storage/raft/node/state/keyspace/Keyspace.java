@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.state.auth.PermissionChecker;
+import sys.storage.raft.node.state.command.Formerly;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.command.KeyValue;
@@ -103,7 +103,7 @@ public final class Keyspace implements AutoCloseable {
    *     that the history it needs has been discarded
    */
   public Keyspace goingOnBy(ReplicatedSettings rules) {
-    if (!FeatureLevel.REPLICATED_SETTINGS.isActiveAt(rules.level())) {
+    if (Formerly.OWN_HISTORY_LIMITS.holdsAt(rules.level())) {
       return this;
     }
     compactor.setLimits(rules.history(), rules.level(), revision, dataBytes());

@@ -3,6 +3,7 @@ package sys.storage.raft.node.state.session;
 import java.util.List;
 import java.util.stream.IntStream;
 import sys.storage.raft.client.settings.FeatureLevel;
+import sys.storage.raft.node.state.command.Formerly;
 
 /**
  * The limits of a {@link SessionTable}. They must be the same on all members, or the members would
@@ -41,7 +42,7 @@ public record Retention(
   public static final List<Retention> BY_LEVEL =
       IntStream.rangeClosed(1, FeatureLevel.HIGHEST)
           .mapToObj(level ->
-              FeatureLevel.PROTECTED_SESSIONS.isActiveAt(level) ? OF_TWO_MINUTES : OF_A_THOUSAND)
+              Formerly.SESSIONS_UNPROTECTED.holdsAt(level) ? OF_A_THOUSAND : OF_TWO_MINUTES)
           .toList();
 
   /** Returns these limits, scaled down to at most so many sessions. */

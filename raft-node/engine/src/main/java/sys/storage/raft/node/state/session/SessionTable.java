@@ -11,9 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.fairness.Holder;
 import sys.storage.raft.node.fairness.Limit;
+import sys.storage.raft.node.state.command.Formerly;
 
 /**
  * Ensures that each command of a client is executed at most once, however often it is sent. A retry
@@ -126,7 +126,7 @@ public final class SessionTable {
   }
 
   private boolean hasHolders() {
-    return FeatureLevel.HOLDERS.isActiveAt(level);
+    return !Formerly.NO_HOLDERS.holdsAt(level);
   }
 
   private void recount() {

@@ -3,6 +3,7 @@ package sys.storage.raft.node.state.settings;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import sys.storage.raft.client.settings.FeatureLevel;
+import sys.storage.raft.node.state.command.Formerly;
 
 /**
  * Decides how many revisions a cluster skips when it is created from another cluster's data (rule
@@ -42,11 +43,10 @@ public final class SkippedRevisions {
    * @param revision the newest revision of the data
    */
   static long last(int featureLevel, long micros, long revision) {
-    boolean isShort =
-        FeatureLevel.SHORT_REVISIONS.isActiveAt(featureLevel) && revision < FIRST_LONG;
+    boolean isShort = !Formerly.LONG_REVISIONS.holdsAt(featureLevel) && revision < FIRST_LONG;
     long clock = isShort ? (micros - SHORT_CLOCK_START_MICROS) / MICROS_PER_SHORT_REVISION : micros;
     boolean isPlausible = micros > EARLIEST_MICROS && clock > revision;
-    return FeatureLevel.REVISIONS_BY_CLOCK.isActiveAt(featureLevel) && isPlausible
+    return !Formerly.FIXED_REVISION_GAP.holdsAt(featureLevel) && isPlausible
         ? clock
         : Math.max(clock, revision + LEAST_GAP);
   }

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.PutRequest;
@@ -26,6 +25,7 @@ import sys.storage.raft.node.state.StateDriver;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
+import sys.storage.raft.node.state.command.Formerly;
 import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.settings.ReplicatedSettings;
@@ -93,11 +93,11 @@ class EtcdCommandDataBudgetTest {
 
   /** The new level refuses the transaction. A log of the previous level keeps its effect. */
   private void assertRefusedFromTheLevelOn(List<RequestOp> operations) {
-    activate(FeatureLevel.ALL_READS_COUNTED.number() - 1);
+    activate(Formerly.SOME_READS_UNCOUNTED.endedAt() - 1);
     assertThat(reply(operations).length).isGreaterThan(TOO_LARGE.length);
     driver.apply(StateDriver.delete("new"));
     fill();
-    activate(FeatureLevel.ALL_READS_COUNTED.number());
+    activate(Formerly.SOME_READS_UNCOUNTED.endedAt());
     long revision = driver.state.revision();
     assertThat(reply(operations).length).isEqualTo(TOO_LARGE.length);
     assertThat(reply(operations)).isEqualTo(TOO_LARGE);
@@ -148,9 +148,9 @@ class EtcdCommandDataBudgetTest {
   void aLimitAppliesToARangeInKeyOrder() {
     List<RequestOp> first =
         List.of(read(range("b", "c").setLimit(1).setSortOrder(SortOrder.ASCEND)));
-    activate(FeatureLevel.ALL_READS_COUNTED.number() - 1);
+    activate(Formerly.SOME_READS_UNCOUNTED.endedAt() - 1);
     assertThat(reply(first)).isEqualTo(TOO_LARGE);
-    activate(FeatureLevel.ALL_READS_COUNTED.number());
+    activate(Formerly.SOME_READS_UNCOUNTED.endedAt());
     assertThat(reply(first).length).isBetween(LARGE.length(), LARGE.length() + 100);
   }
 
@@ -160,16 +160,16 @@ class EtcdCommandDataBudgetTest {
     List<RequestOp> last =
         List.of(read(range("b", "c").setLimit(1).setSortOrder(SortOrder.DESCEND)));
     List<RequestOp> keys = List.of(read(range("b", "c").setKeysOnly(true)));
-    activate(FeatureLevel.RESULTS_COUNTED.number() - 1);
+    activate(Formerly.SCANS_COUNTED.endedAt() - 1);
     assertThat(List.of(reply(last), reply(keys))).containsOnly(TOO_LARGE);
-    activate(FeatureLevel.RESULTS_COUNTED.number());
+    activate(Formerly.SCANS_COUNTED.endedAt());
     assertThat(reply(last).length).isBetween(LARGE.length(), LARGE.length() + 100);
     assertThat(reply(keys).length).isBetween(LARGE_KEYS * 10, LARGE_KEYS * 20);
   }
 
   @Test
   void tinyDeletedKeysCountWithTheirHistory() {
-    activate(FeatureLevel.RESULTS_COUNTED.number());
+    activate(Formerly.SCANS_COUNTED.endedAt());
     // The 16 large values leave less room than 25,000 keys take with 32 bytes each.
     driver.apply(StateDriver.delete("b0"), StateDriver.delete("b1"));
     for (int first = 0; first < 25_000; first += 1_000) {
@@ -202,7 +202,7 @@ class EtcdCommandDataBudgetTest {
         String from = keys.get(random.nextInt(keys.size()));
         String to = keys.get(random.nextInt(keys.size()));
         RangeRequest.Builder range = range(from, to).setLimit(random.nextInt(12));
-        if (FeatureLevel.RESULTS_COUNTED.isActiveAt(level)) {
+        if (!Formerly.SCANS_COUNTED.holdsAt(level)) {
           range.setSortOrderValue(random.nextInt(3)).setSortTargetValue(random.nextInt(5));
           range.setKeysOnly(random.nextInt(4) == 0).setMinModRevision(random.nextInt(10));
         }

@@ -1,0 +1,44 @@
+package sys.storage.raft.client.settings;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** Parses durations as Go writes them, such as {@code 500ms} and {@code 1h30m}. The JDK cannot. */
+public final class Durations {
+
+  private static final Pattern PART = Pattern.compile("(\\d+(?:\\.\\d+)?)(ns|us|ms|s|m|h)");
+
+  private Durations() {}
+
+  /** Returns empty if the text is malformed, finer than a nanosecond or longer than 292 years. */
+  public static Optional<Duration> parse(String text) {
+    String parts = text.toLowerCase(Locale.ROOT);
+    if (!PART.matcher(parts).replaceAll("").isEmpty()) {
+      return Optional.empty();
+    }
+    return PART.matcher(parts)
+        .results()
+        .map(Durations::nanos)
+        .reduce(BigDecimal::add)
+        .filter(it -> it.compareTo(BigDecimal.valueOf(it.longValue())) == 0)
+        .map(it -> Duration.ofNanos(it.longValue()));
+  }
+
+  private static BigDecimal nanos(MatchResult part) {
+    ChronoUnit unit =
+        switch (part.group(2)) {
+          case "ns" -> ChronoUnit.NANOS;
+          case "us" -> ChronoUnit.MICROS;
+          case "ms" -> ChronoUnit.MILLIS;
+          case "s" -> ChronoUnit.SECONDS;
+          case "m" -> ChronoUnit.MINUTES;
+          default -> ChronoUnit.HOURS;
+        };
+    return new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit.getDuration().toNanos()));
+  }
+}
