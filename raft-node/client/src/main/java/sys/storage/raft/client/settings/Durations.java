@@ -29,6 +29,11 @@ public final class Durations {
         .map(it -> Duration.ofNanos(it.longValue()));
   }
 
+  /** Tells the user that {@link #parse} does not take a text. */
+  public static String objection(String text) {
+    return "'%s' is not a duration such as 500ms, 30s, 5m or 1h".formatted(text);
+  }
+
   private static BigDecimal nanos(MatchResult part) {
     ChronoUnit unit =
         switch (part.group(2)) {

@@ -1,6 +1,7 @@
 package sys.storage.raft.node.inspection;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import java.time.Duration;
 import java.util.List;
 import sys.storage.raft.client.admin.QuotaStatus;
 import sys.storage.raft.node.state.command.KeyText;
@@ -29,6 +30,10 @@ public record UsageReport(
     List<Holding> holders,
     List<NearLimit> limits,
     List<String> notes) {
+
+  public static final int USUAL_ROWS = 20;
+  public static final Duration USUAL_SAMPLE = Duration.ofSeconds(1);
+  public static final Duration LONGEST_SAMPLE = Duration.ofMinutes(1);
 
   /**
    * The sums of one group of keys.

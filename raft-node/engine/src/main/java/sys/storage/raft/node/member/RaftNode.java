@@ -40,6 +40,9 @@ import sys.storage.raft.node.storage.SnapshotRestoration;
  */
 public final class RaftNode implements NodeView, AutoCloseable {
 
+  /** The operator epoch of a cluster that no operator manages. */
+  public static final long FIRST_EPOCH = 1;
+
   private static final Logger log = LoggerFactory.getLogger(RaftNode.class);
 
   private final DataDirectory directory;

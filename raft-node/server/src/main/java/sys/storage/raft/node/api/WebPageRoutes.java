@@ -19,6 +19,7 @@ import sys.storage.raft.node.http.HeadAsGetHandler;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.RequestAuth;
 import sys.storage.raft.node.http.RequestParser;
+import sys.storage.raft.node.inspection.UsageReport;
 import sys.storage.raft.node.jetty.SpooledResponse;
 import sys.storage.raft.node.page.ClusterFeed;
 import sys.storage.raft.node.page.ClusterObservation;
@@ -116,7 +117,7 @@ final class WebPageRoutes {
           .contentType("application/json")
           .result(
               Json.MAPPER.writeValueAsBytes(
-                  usage.report(prefix, UsageSurvey.USUAL_ROWS, UsageSurvey.USUAL_SAMPLE)));
+                  usage.report(prefix, UsageReport.USUAL_ROWS, UsageReport.USUAL_SAMPLE)));
     } catch (IllegalArgumentException e) {
       throw ProblemException.badRequest(String.valueOf(e.getMessage()));
     } catch (EtcdFailure _) {

@@ -4,21 +4,20 @@ import com.google.common.base.Ascii;
 import com.google.common.net.InetAddresses;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import sys.storage.raft.node.inspection.UsageReport;
 
 /**
  * Counts requests by user and address, but only for a while after a usage report has read them.
  * Thread-safe.
  */
 public final class RequestCounts {
-  public static final Duration LONGEST_SAMPLE = Duration.ofMinutes(1);
 
   /** Leaves time for a scan that outlasts its sample. */
-  private static final long COUNTING_NANOS = 2 * LONGEST_SAMPLE.toNanos();
+  private static final long COUNTING_NANOS = 2 * UsageReport.LONGEST_SAMPLE.toNanos();
 
   private static final int MAX_SOURCES = 2_000;
   private static final int MAX_USER_LENGTH = 100;

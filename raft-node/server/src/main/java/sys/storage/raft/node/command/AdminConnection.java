@@ -12,20 +12,21 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 import sys.storage.raft.client.admin.AdminClient;
 import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.admin.EtcdMoveApi;
+import sys.storage.raft.client.settings.Durations;
 import sys.storage.raft.node.backup.AdminSecretOptions;
-import sys.storage.raft.node.settings.NodeSettings;
-import sys.storage.raft.node.settings.PeerHosts;
-import sys.storage.raft.node.settings.Printable;
-import sys.storage.raft.node.settings.Spellings;
+import sys.storage.raft.node.directory.PeerHosts;
+import sys.storage.raft.node.problem.Printable;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.voters.Steps;
 
@@ -47,7 +48,7 @@ final class AdminConnection {
   @Option(
       names = "--timeout",
       paramLabel = "DURATION",
-      converter = Spellings.OfDuration.class,
+      converter = OfDuration.class,
       description =
           "When to give up. It replaces any time that the command's description names. Other waits end by default after 10m in which no data moves.")
   private Optional<Duration> timeout = Optional.empty();
@@ -119,7 +120,7 @@ final class AdminConnection {
           || Set.copyOf(names).size() < names.size()) {
         throw new IllegalArgumentException("name 1 to %d different members".formatted(MOST_VOTERS));
       }
-      NodeSettings.requirePort("--admin-port", adminPort);
+      PeerHosts.requirePort("--admin-port", adminPort);
       names.forEach(hosts()::check);
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
@@ -150,5 +151,13 @@ final class AdminConnection {
   private int fail(String failure, String reason) {
     spec.commandLine().getErr().println(failure + ": " + Printable.of(reason));
     return 1;
+  }
+
+  static final class OfDuration implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String text) {
+      return Durations.parse(text)
+          .orElseThrow(() -> new TypeConversionException(Durations.objection(text)));
+    }
   }
 }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.node.inspection.Archive;
-import sys.storage.raft.node.settings.Printable;
+import sys.storage.raft.node.problem.Printable;
 
 /** What {@code usage}, {@code changes}, {@code rewind} and {@code quota} have in common. */
 @Command(

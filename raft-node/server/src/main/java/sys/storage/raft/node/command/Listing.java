@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import picocli.CommandLine;
-import sys.storage.raft.node.settings.Printable;
+import sys.storage.raft.node.problem.Printable;
 
 /**
  * The output of a command that can run for long and list many lines. Remarks and progress go to

@@ -21,7 +21,6 @@ import sys.storage.raft.etcd.api.SetQuotaRequest;
 import sys.storage.raft.node.etcdlink.StoreCalls;
 import sys.storage.raft.node.state.command.KeyText;
 import sys.storage.raft.node.state.quota.Quota;
-import sys.storage.raft.node.usage.UsageTable;
 
 /** The command {@code raft-node quota}. */
 @Command(

@@ -13,13 +13,10 @@ import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.etcd.api.InspectionGrpc;
 import sys.storage.raft.etcd.api.LocateRequest;
 import sys.storage.raft.etcd.api.UsageRequest;
-import sys.storage.raft.node.clientlog.RequestCounts;
 import sys.storage.raft.node.etcdlink.StoreCalls;
 import sys.storage.raft.node.inspection.UsageReport;
 import sys.storage.raft.node.inspection.UsageScan;
 import sys.storage.raft.node.state.command.KeyText;
-import sys.storage.raft.node.usage.UsageSurvey;
-import sys.storage.raft.node.usage.UsageTable;
 
 /** The command {@code raft-node usage}. */
 @Command(
@@ -38,17 +35,17 @@ final class UsageCommand extends InspectionCommand {
       paramLabel = "NUMBER",
       description =
           "How many prefixes and clients to show, besides any that stand out. Default: ${DEFAULT-VALUE}")
-  private int rows = UsageSurvey.USUAL_ROWS;
+  private int rows = UsageReport.USUAL_ROWS;
 
   @Option(
       names = "--sample",
       paramLabel = "SECONDS",
       description = "How long to count requests. Default: ${DEFAULT-VALUE}")
-  private long sampleSeconds = UsageSurvey.USUAL_SAMPLE.toSeconds();
+  private long sampleSeconds = UsageReport.USUAL_SAMPLE.toSeconds();
 
   @Override
   int run(PrimaryAccess members, Listing listing) throws IOException, InterruptedException {
-    long longest = RequestCounts.LONGEST_SAMPLE.toSeconds();
+    long longest = UsageReport.LONGEST_SAMPLE.toSeconds();
     Preconditions.checkArgument(
         rows >= 1 && rows <= UsageScan.MAX_ROWS, "--top must be 1 to %s", UsageScan.MAX_ROWS);
     Preconditions.checkArgument(

@@ -6,6 +6,7 @@ import io.grpc.ServerServiceDefinition;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import sys.storage.raft.node.etcdlink.EtcdOnlyCalls;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.store.Store;

@@ -20,10 +20,10 @@ import sys.storage.raft.etcd.api.LocateRequest;
 import sys.storage.raft.etcd.api.LocateResponse;
 import sys.storage.raft.etcd.api.UsageRequest;
 import sys.storage.raft.etcd.api.UsageResponse;
-import sys.storage.raft.node.clientlog.RequestCounts;
 import sys.storage.raft.node.export.LogMark;
 import sys.storage.raft.node.export.LogWitness;
 import sys.storage.raft.node.inspection.Pages;
+import sys.storage.raft.node.inspection.UsageReport;
 import sys.storage.raft.node.inspection.UsageScan;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
@@ -65,7 +65,7 @@ final class InspectionService extends InspectionGrpc.InspectionImplBase {
     int rows = Math.clamp(request.getRows(), 1, UsageScan.MAX_ROWS);
     var sample =
         Duration.ofMillis(
-            Math.clamp(request.getSampleMillis(), 0L, RequestCounts.LONGEST_SAMPLE.toMillis()));
+            Math.clamp(request.getSampleMillis(), 0L, UsageReport.LONGEST_SAMPLE.toMillis()));
     answer(
         out,
         () -> {

@@ -14,7 +14,6 @@ import sys.storage.raft.etcd.api.WatchCreateRequest;
 import sys.storage.raft.etcd.api.WatchGrpc;
 import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
-import sys.storage.raft.node.etcd.EtcdOnlyCalls;
 import sys.storage.raft.node.standby.etcd.EtcdClient.Probe;
 import sys.storage.raft.node.standby.etcd.EtcdClient.Probe.Outcome;
 

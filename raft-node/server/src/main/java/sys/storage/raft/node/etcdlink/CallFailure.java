@@ -10,7 +10,6 @@ import java.net.ConnectException;
 import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.SSLHandshakeException;
-import sys.storage.raft.node.etcd.EtcdOnlyCalls;
 import sys.storage.raft.node.standby.PrimaryClient;
 import sys.storage.raft.node.standby.etcd.EtcdClient;
 

@@ -16,7 +16,6 @@ import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.etcd.api.StatusRequest;
 import sys.storage.raft.etcd.api.StatusResponse;
-import sys.storage.raft.node.etcd.EtcdOnlyCalls;
 
 /** A connection to one endpoint of etcd. Thread-safe. */
 final class EtcdConnection implements AutoCloseable {

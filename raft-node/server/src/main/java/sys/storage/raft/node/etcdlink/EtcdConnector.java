@@ -14,7 +14,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 import sys.storage.raft.client.Login;
 import sys.storage.raft.client.admin.PrimaryAccess;
-import sys.storage.raft.node.etcd.GrpcTls;
 import sys.storage.raft.node.tls.StandbyClientTls;
 
 /** Opens connections to etcd, and holds what they share. Thread-safe. */

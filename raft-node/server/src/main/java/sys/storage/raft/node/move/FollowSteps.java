@@ -15,6 +15,7 @@ import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.client.settings.FeatureLevel;
+import sys.storage.raft.node.standby.AccessVersions;
 import sys.storage.raft.node.voters.Steps;
 import sys.storage.raft.node.voters.Steps.Failure;
 import sys.storage.raft.node.voters.Steps.NotYet;

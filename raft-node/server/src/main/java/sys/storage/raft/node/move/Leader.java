@@ -11,10 +11,10 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
+import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.voters.Steps.Failure;
 import sys.storage.raft.node.voters.Steps.NotYet;
-import sys.storage.raft.node.voters.VoterChange;
 
 /** The leader's status, confirmed by a majority, and the way to call that leader. */
 record Leader(NodeStatus status, EtcdMoveApi api) {
@@ -23,7 +23,7 @@ record Leader(NodeStatus status, EtcdMoveApi api) {
   }
 
   long epoch() {
-    return Math.max(VoterChange.FIRST_EPOCH, status.operatorEpoch());
+    return Math.max(RaftNode.FIRST_EPOCH, status.operatorEpoch());
   }
 
   StandbyStatus standby() {

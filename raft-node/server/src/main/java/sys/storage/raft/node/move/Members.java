@@ -15,6 +15,7 @@ import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.EtcdMoveApi;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raft.node.standby.AccessVersions;
 import sys.storage.raft.node.voters.Steps.Failure;
 import sys.storage.raft.node.voters.Steps.NotYet;
 import sys.storage.raft.node.voters.VoterChange;

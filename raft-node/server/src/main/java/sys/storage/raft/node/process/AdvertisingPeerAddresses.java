@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.admin.PeerReports;
 import sys.storage.raft.node.adminapi.AdvertisedUrls;
+import sys.storage.raft.node.directory.PeerHosts;
 import sys.storage.raft.node.member.NodeView;
-import sys.storage.raft.node.settings.PeerHosts;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /**

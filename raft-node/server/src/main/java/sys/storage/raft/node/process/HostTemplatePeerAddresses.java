@@ -2,7 +2,7 @@ package sys.storage.raft.node.process;
 
 import java.net.URI;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raft.node.settings.PeerHosts;
+import sys.storage.raft.node.directory.PeerHosts;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /** Builds the addresses of members from a host name template. All members use the same ports. */

@@ -10,10 +10,9 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raft.node.directory.PeerHosts;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.settings.NodeSettings;
-import sys.storage.raft.node.settings.PeerHosts;
-import sys.storage.raft.node.voters.VoterChange;
 
 /** The flag {@code --single}: a store of one member, which needs no second command. */
 public final class SingleMember {
@@ -59,7 +58,7 @@ public final class SingleMember {
 
   /** Makes a blank member the only voter of a new cluster. Any other member keeps its cluster. */
   public static void createIfBlank(RaftNode node) throws IOException {
-    var _ = node.bootstrap(UUID.randomUUID(), VoterChange.FIRST_EPOCH, node.self());
+    var _ = node.bootstrap(UUID.randomUUID(), RaftNode.FIRST_EPOCH, node.self());
   }
 
   /** Waits until the member is ready, and logs that. A long wait is logged with its reason. */

@@ -14,6 +14,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import sys.storage.raft.client.admin.RootPassword;
+import sys.storage.raft.node.problem.Printable;
 
 /** Tells a command's variables from misspelt ones, and from those that Kubernetes adds to a pod. */
 public final class EnvironmentVariables {

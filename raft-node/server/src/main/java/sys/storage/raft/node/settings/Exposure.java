@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sys.storage.raft.node.directory.PeerHosts;
 import sys.storage.raft.node.entrance.Entrance;
 import sys.storage.raft.node.entrance.OtherSites;
 

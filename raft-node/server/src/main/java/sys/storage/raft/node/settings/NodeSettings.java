@@ -16,6 +16,7 @@ import sys.storage.raft.client.admin.RootPassword;
 import sys.storage.raft.client.settings.SettingLimits;
 import sys.storage.raft.core.SafetyMode;
 import sys.storage.raft.node.adminapi.AdvertisedUrls;
+import sys.storage.raft.node.directory.PeerHosts;
 import sys.storage.raft.node.memory.ProcessLimits;
 
 /**
@@ -434,15 +435,15 @@ public final class NodeSettings {
             .formatted(bindAddress));
     requireUrl("--advertise-client-url", advertiseClientUrl);
     requireUrl("--advertise-etcd-url", advertiseEtcdUrl);
-    requirePort("--client-port", clientPort);
-    requirePort("--peer-port", peerPort);
+    PeerHosts.requirePort("--client-port", clientPort);
+    PeerHosts.requirePort("--peer-port", peerPort);
     require(
         etcdPort >= 0 && etcdPort <= 65_535,
         "--etcd-port %d is outside 0..65535".formatted(etcdPort));
     require(
         etcdPort != clientPort && etcdPort != peerPort && etcdPort != adminPort,
         "--etcd-port %d is already used by another API of this member".formatted(etcdPort));
-    requirePort("--admin-port", adminPort);
+    PeerHosts.requirePort("--admin-port", adminPort);
     require(
         clientPort != peerPort && peerPort != adminPort && adminPort != clientPort,
         "--client-port %d, --peer-port %d and --admin-port %d must differ"
@@ -499,7 +500,7 @@ public final class NodeSettings {
                 SettingLimits.SHORTEST_PROGRESS_INTERVAL_MILLIS,
                 SettingLimits.LONGEST_PROGRESS_INTERVAL_HOURS));
     if (metricsPort != 0) {
-      requirePort("--metrics-port", metricsPort);
+      PeerHosts.requirePort("--metrics-port", metricsPort);
       require(
           !List.of(clientPort, etcdPort, peerPort, adminPort).contains(metricsPort),
           "--metrics-port %d is already used by another API of this member".formatted(metricsPort));
@@ -529,10 +530,6 @@ public final class NodeSettings {
         valid || template.isEmpty(),
         "%s '%s' must have the form https://HOST:PORT or http://HOST:PORT%s"
             .formatted(flag, template, PeerHosts.underscoreAdvice(template)));
-  }
-
-  public static void requirePort(String flag, int port) {
-    require(port >= 1 && port <= 65_535, "%s %d is outside 1..65535".formatted(flag, port));
   }
 
   private static void require(boolean holds, String message) {

@@ -8,7 +8,7 @@ import sys.storage.raft.client.settings.Durations;
 import sys.storage.raft.core.SafetyMode;
 
 /** Converts the usual spellings of a setting to its value. */
-public final class Spellings {
+final class Spellings {
 
   private Spellings() {}
 
@@ -66,13 +66,11 @@ public final class Spellings {
   }
 
   /** Durations such as {@code 500ms}, {@code 30s} and {@code 1h30m}. */
-  public static final class OfDuration implements ITypeConverter<Duration> {
+  static final class OfDuration implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
       return Durations.parse(text)
-          .orElseThrow(() ->
-              new TypeConversionException(
-                  "'%s' is not a duration such as 500ms, 30s, 5m or 1h".formatted(text)));
+          .orElseThrow(() -> new TypeConversionException(Durations.objection(text)));
     }
   }
 }

@@ -33,8 +33,6 @@ import sys.storage.raft.node.store.Store;
  * Combines a scan of this member's state with the watches and requests of all members. Thread-safe.
  */
 public final class UsageSurvey {
-  public static final int USUAL_ROWS = 20;
-  public static final Duration USUAL_SAMPLE = Duration.ofSeconds(1);
 
   /** Bounds the heap of the scans, which no memory account covers. */
   private final Semaphore turns = new Semaphore(2);

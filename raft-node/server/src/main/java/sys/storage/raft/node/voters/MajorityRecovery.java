@@ -15,6 +15,7 @@ import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminResult;
 import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.voters.Steps.Failure;
 import sys.storage.raft.node.voters.Steps.NotYet;
 
@@ -70,7 +71,7 @@ public final class MajorityRecovery {
     var request =
         new AdminRequest.ForceNewCluster(
             survivor.clusterId().orElseThrow(),
-            Math.max(VoterChange.FIRST_EPOCH, survivor.operatorEpoch()),
+            Math.max(RaftNode.FIRST_EPOCH, survivor.operatorEpoch()),
             UUID.randomUUID());
     try {
       AdminResult.NewCluster created = result(members.apply(name).forceNewCluster(request));

@@ -25,6 +25,7 @@ import sys.storage.raft.client.admin.AdminResult;
 import sys.storage.raft.client.admin.EtcdMoveApi;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.voters.Steps.Failure;
 import sys.storage.raft.node.voters.Steps.NotYet;
 
@@ -33,9 +34,6 @@ import sys.storage.raft.node.voters.Steps.NotYet;
  * step follows from the leader's current configuration, so a new change resumes an interrupted one.
  */
 public final class VoterChange {
-
-  /** The operator epoch of a cluster that no operator manages. */
-  public static final long FIRST_EPOCH = 1;
 
   private static final long WAIT_MILLIS = 2_000;
 
@@ -138,7 +136,7 @@ public final class VoterChange {
     result(
         members
             .apply(first.name())
-            .bootstrap(new AdminRequest.Bootstrap(cluster, FIRST_EPOCH, first)));
+            .bootstrap(new AdminRequest.Bootstrap(cluster, RaftNode.FIRST_EPOCH, first)));
     progress.accept("created cluster %s on %s".formatted(cluster, first.name()));
   }
 
@@ -185,7 +183,7 @@ public final class VoterChange {
       this.configuration = leader.configuration();
       this.api = members.apply(leader.member().name());
       this.cluster = leader.clusterId().orElseThrow();
-      this.epoch = Math.max(FIRST_EPOCH, leader.operatorEpoch());
+      this.epoch = Math.max(RaftNode.FIRST_EPOCH, leader.operatorEpoch());
       this.index = configuration.index();
     }
 

@@ -29,6 +29,7 @@ import sys.storage.raft.etcd.api.WatchCreateRequest;
 import sys.storage.raft.etcd.api.WatchGrpc;
 import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.node.TestNode;
+import sys.storage.raft.node.etcdlink.EtcdOnlyCalls;
 import sys.storage.raft.node.etcdlink.GrpcEtcdClient;
 import sys.storage.raft.node.lease.Lessor;
 import sys.storage.raft.node.lease.RenewalResult;

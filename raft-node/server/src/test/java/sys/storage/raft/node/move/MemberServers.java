@@ -29,13 +29,13 @@ import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.AdminClient;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raft.node.directory.PeerHosts;
 import sys.storage.raft.node.host.HealthCheck;
 import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.process.HostTemplatePeerAddresses;
 import sys.storage.raft.node.process.NodeProcess;
 import sys.storage.raft.node.settings.NodeSettings;
-import sys.storage.raft.node.settings.PeerHosts;
 import sys.storage.raft.node.telemetry.LogSetup;
 
 /**

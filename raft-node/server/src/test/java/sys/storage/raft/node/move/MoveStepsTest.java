@@ -28,6 +28,7 @@ import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.client.admin.StandbyStatus.EtcdSwitch;
 import sys.storage.raft.client.settings.FeatureLevel;
+import sys.storage.raft.node.standby.AccessVersions;
 import sys.storage.raft.node.voters.Steps;
 
 /** The commands' decisions, against the scripted members a, which leads, and b. */

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raft.node.settings.PeerHosts;
+import sys.storage.raft.node.directory.PeerHosts;
 
 class HostTemplatePeerAddressesTest {
 

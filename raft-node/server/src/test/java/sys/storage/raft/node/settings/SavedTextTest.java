@@ -34,6 +34,7 @@ import sys.storage.raft.node.backup.AdminSecretOptions;
 import sys.storage.raft.node.backup.BackupCommands;
 import sys.storage.raft.node.backup.encryption.KeyFile;
 import sys.storage.raft.node.backup.encryption.TestKey;
+import sys.storage.raft.node.directory.PeerHosts;
 import sys.storage.raft.node.process.SingleMember;
 import sys.storage.raft.node.tls.FileWatch;
 import sys.storage.raft.node.tls.NodeTls;

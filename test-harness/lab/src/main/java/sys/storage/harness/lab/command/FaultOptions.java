@@ -60,9 +60,7 @@ final class FaultOptions {
     public Duration convert(String text) {
       Duration duration =
           Durations.parse(text)
-              .orElseThrow(() ->
-                  new TypeConversionException(
-                      "'%s' is not a duration such as 200ms, 30s, 5m or 1h".formatted(text)));
+              .orElseThrow(() -> new TypeConversionException(Durations.objection(text)));
       if (!duration.isPositive() || duration.compareTo(LONGEST) > 0) {
         throw new TypeConversionException("'%s' is outside 1ms..1h".formatted(text));
       }

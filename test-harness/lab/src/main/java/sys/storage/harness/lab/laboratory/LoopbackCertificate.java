@@ -15,7 +15,7 @@ import javax.net.ssl.SSLContext;
 import sys.storage.raft.client.tls.MemberCredentials;
 import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raft.client.tls.TlsMode;
-import sys.storage.raft.node.etcd.GrpcTls;
+import sys.storage.raft.node.etcdlink.GrpcTls;
 import sys.storage.raftcluster.operator.tls.MemberKeyMaterial;
 
 /**

@@ -29,7 +29,7 @@ import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.RequestOp;
 import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.etcd.api.TxnResponse;
-import sys.storage.raft.node.etcd.GrpcTls;
+import sys.storage.raft.node.etcdlink.GrpcTls;
 
 /**
  * Access through the etcd API. That API has no client sessions, so a write that may have taken

@@ -33,7 +33,7 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.etcd.api.KVGrpc;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.TxnResponse;
-import sys.storage.raft.node.etcd.GrpcTls;
+import sys.storage.raft.node.etcdlink.GrpcTls;
 
 /** Three voters and a read replica with the default heap, and well-behaved clients for them. */
 final class Cluster implements AutoCloseable {

@@ -16,12 +16,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import sys.storage.harness.lab.overload.RpcTypes;
+import sys.storage.raft.node.directory.PeerHosts;
 import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.process.HostTemplatePeerAddresses;
 import sys.storage.raft.node.process.NodeProcess;
 import sys.storage.raft.node.settings.NodeSettings;
-import sys.storage.raft.node.settings.PeerHosts;
 
 /** Every route and RPC that a member has, from the tables that it serves them by. */
 final class Calls {

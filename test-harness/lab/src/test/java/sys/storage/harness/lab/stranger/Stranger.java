@@ -50,7 +50,7 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 import sys.storage.harness.lab.overload.GatewayJson;
 import sys.storage.raft.client.Json;
-import sys.storage.raft.node.etcd.GrpcTls;
+import sys.storage.raft.node.etcdlink.GrpcTls;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raftcluster.operator.clients.ServerVerifier;
 

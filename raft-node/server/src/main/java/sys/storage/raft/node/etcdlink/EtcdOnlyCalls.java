@@ -1,4 +1,4 @@
-package sys.storage.raft.node.etcd;
+package sys.storage.raft.node.etcdlink;
 
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -25,7 +25,7 @@ public final class EtcdOnlyCalls implements ServerInterceptor {
 
   private final ReadableState state;
 
-  EtcdOnlyCalls(ReadableState state) {
+  public EtcdOnlyCalls(ReadableState state) {
     this.state = state;
   }
 

@@ -1,4 +1,4 @@
-package sys.storage.raft.node.settings;
+package sys.storage.raft.node.directory;
 
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import sys.storage.raft.node.directory.MemberNameValidator;
 
 /**
  * The value of {@code --peer-host}, which turns a member's name into its host.
@@ -68,7 +67,7 @@ public record PeerHosts(Map<String, String> listed, String template) {
   }
 
   /** Docker allows an underscore in the name of a container, but a URL does not. */
-  static String underscoreAdvice(String host) {
+  public static String underscoreAdvice(String host) {
     return host.contains("_") ? ". Give the container a host name without '_', and use that" : "";
   }
 
@@ -80,12 +79,19 @@ public record PeerHosts(Map<String, String> listed, String template) {
     }
   }
 
-  String host(String name) {
+  public String host(String name) {
     return listed.getOrDefault(name, template.replace(NAME, name));
   }
 
   /** Returns the host as it appears in a URI, where an IPv6 address needs brackets. */
   private static String bracketed(String host) {
     return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
+  }
+
+  /** Refuses a flag's value that is no port, with a message for the user. */
+  public static void requirePort(String flag, int port) {
+    if (port < 1 || port > 65_535) {
+      throw new IllegalArgumentException("%s %d is outside 1..65535".formatted(flag, port));
+    }
   }
 }

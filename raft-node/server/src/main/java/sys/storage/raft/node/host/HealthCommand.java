@@ -1,11 +1,10 @@
-package sys.storage.raft.node.command;
+package sys.storage.raft.node.host;
 
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import sys.storage.raft.node.host.HealthCheck;
 
 /** The command {@code raft-node health}, for Docker and for scripts. */
 @Command(

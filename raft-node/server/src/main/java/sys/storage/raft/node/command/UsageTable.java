@@ -1,4 +1,4 @@
-package sys.storage.raft.node.usage;
+package sys.storage.raft.node.command;
 
 import com.google.common.base.Strings;
 import com.google.protobuf.ByteString;
@@ -10,12 +10,12 @@ import sys.storage.raft.node.inspection.UsageReport;
 import sys.storage.raft.node.state.command.KeyText;
 
 /** Prints a usage report for people. Names stand last, because they can have any length. */
-public final class UsageTable {
+final class UsageTable {
   private static final List<String> UNITS = List.of("B", "kB", "MB", "GB", "TB");
 
   private UsageTable() {}
 
-  public static void print(UsageReport report, PrintWriter out) {
+  static void print(UsageReport report, PrintWriter out) {
     out.printf(
         "%10s %9s %9s %9s %8s  %s%n", "KEYS", "BYTES", "HISTORY", "WRITES/S", "WATCHES", "PREFIX");
     report.rows().forEach(row -> print(row, row.name(), out));
@@ -76,7 +76,7 @@ public final class UsageTable {
     out.println();
   }
 
-  public static void print(List<QuotaStatus> quotas, PrintWriter out) {
+  static void print(List<QuotaStatus> quotas, PrintWriter out) {
     out.printf(
         "%10s %10s %10s %9s %9s  %s%n",
         "QUOTA USED", "KEYS", "MAX KEYS", "BYTES", "MAX BYTES", "PREFIX");

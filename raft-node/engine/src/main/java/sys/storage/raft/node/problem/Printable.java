@@ -1,4 +1,4 @@
-package sys.storage.raft.node.settings;
+package sys.storage.raft.node.problem;
 
 import java.util.regex.Pattern;
 

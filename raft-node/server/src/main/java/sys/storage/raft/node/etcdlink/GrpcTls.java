@@ -1,4 +1,4 @@
-package sys.storage.raft.node.etcd;
+package sys.storage.raft.node.etcdlink;
 
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;

@@ -1,4 +1,4 @@
-package sys.storage.raft.node.move;
+package sys.storage.raft.node.standby;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +24,7 @@ public final class AccessVersions {
   private AccessVersions() {}
 
   /** Equal contents get an equal version, so that a repeated command interrupts no transfer. */
-  static PrimaryAccess versioned(PrimaryAccess access, UUID cluster) {
+  public static PrimaryAccess versioned(PrimaryAccess access, UUID cluster) {
     try {
       char[] contents = Json.MAPPER.writeValueAsString(access).toCharArray();
       var spec =
