@@ -34,4 +34,4 @@ FROM runtime AS raft-node
 COPY --from=build /member/ /
 VOLUME /data
 HEALTHCHECK --start-period=2m CMD ["raft-node", "health"]
-ENTRYPOINT ["/opt/java/bin/java", "-Draft.image=true", "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0", "-XX:AOTCache=/app/raft-node.aot", "-cp", "@/app/jib-classpath-file", "sys.storage.raft.node.Main"]
+ENTRYPOINT ["/opt/java/bin/java", "-Draft.image=true", "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0", "-XX:AOTCache=/app/raft-node.aot", "-cp", "@/app/jib-classpath-file", "sys.storage.raft.server.Main"]

@@ -24,6 +24,8 @@
     <module>raft-node/engine</module>
     <module>raft-node/tls</module>
     <module>raft-node/backup</module>
+    <module>raft-node/etcd-link</module>
+    <module>raft-node/tools</module>
     <module>raft-node/server</module>
     <module>crd</module>
     <module>test-harness/kubernetes-model</module>
@@ -32,6 +34,8 @@
     <module>test-harness/local-kubernetes</module>
     <module>test-harness/simulation</module>
     <module>test-harness/spec</module>
+    <module>test-harness/testbed</module>
+    <module>test-harness/bench</module>
     <module>test-harness/lab</module>
   </modules>
 
@@ -114,6 +118,10 @@
       <dependency><groupId>sys.storage</groupId><artifactId>kubernetes-model</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>sys.storage</groupId><artifactId>local-kubernetes</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>sys.storage</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>sys.storage</groupId><artifactId>raft-etcd-link</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>sys.storage</groupId><artifactId>raft-tools</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>sys.storage</groupId><artifactId>testbed</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>sys.storage</groupId><artifactId>bench</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>sys.storage</groupId><artifactId>spec</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>sys.storage</groupId><artifactId>memory-disk</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>sys.storage</groupId><artifactId>mutation</artifactId><version>${project.version}</version></dependency>

@@ -13,7 +13,9 @@
   <dependencies>
     <dependency><groupId>sys.storage</groupId><artifactId>raft-engine</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>raft-tls</artifactId></dependency>
-    <!-- Only Main uses this module, so that one image has all commands. -->
+    <dependency><groupId>sys.storage</groupId><artifactId>raft-etcd-link</artifactId></dependency>
+    <!-- Only Main uses these two modules, so that one image has all commands. -->
+    <dependency><groupId>sys.storage</groupId><artifactId>raft-tools</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>raft-backup</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>raft-client</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>raft-etcd-api</artifactId></dependency>
@@ -103,9 +105,9 @@
           </extraDirectories>
           <to><image>${image.registry}/raft-node:${image.tag}</image></to>
           <container>
-            <mainClass>sys.storage.raft.node.Main</mainClass>
+            <mainClass>sys.storage.raft.server.Main</mainClass>
             <volumes><volume>/data</volume></volumes>
-            <entrypoint>/opt/java/bin/java,-Draft.image=true,-XX:+UnlockDiagnosticVMOptions,-XX:ArchiveRelocationMode=0,-XX:AOTCache=/app/raft-node.aot,-cp,@/app/jib-classpath-file,sys.storage.raft.node.Main</entrypoint>
+            <entrypoint>/opt/java/bin/java,-Draft.image=true,-XX:+UnlockDiagnosticVMOptions,-XX:ArchiveRelocationMode=0,-XX:AOTCache=/app/raft-node.aot,-cp,@/app/jib-classpath-file,sys.storage.raft.server.Main</entrypoint>
           </container>
         </configuration>
       </plugin>

@@ -20,6 +20,8 @@
     <dependency><groupId>sys.storage</groupId><artifactId>linearizability</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>mutation</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>simulation</artifactId></dependency>
+    <dependency><groupId>sys.storage</groupId><artifactId>testbed</artifactId></dependency>
+    <dependency><groupId>sys.storage</groupId><artifactId>bench</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>spec</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId></dependency>

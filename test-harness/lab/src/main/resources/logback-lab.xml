@@ -7,6 +7,8 @@
   <!-- A laboratory that is being stopped has no kubeconfig any more. -->
   <logger name="io.fabric8.kubernetes.client.Config" level="OFF"/>
   <!-- Only simulated nodes run in this process, and what is an error to them is a fault on purpose. -->
-  <logger name="sys.storage.raft.node" level="OFF"/>
+  <logger name="sys.storage.raft.engine" level="OFF"/>
+  <logger name="sys.storage.raft.disk" level="OFF"/>
+  <logger name="sys.storage.raft.server" level="OFF"/>
   <root level="ERROR"><appender-ref ref="stderr"/></root>
 </configuration>

@@ -28,8 +28,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import sys.storage.raft.client.settings.SettingLimits;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.clients.HttpAdminClients;
-import sys.storage.raftcluster.operator.clients.KubeClients;
+import sys.storage.raftcluster.operator.process.clients.HttpAdminClients;
+import sys.storage.raftcluster.operator.process.clients.KubeClients;
 
 /** The operator's command line. */
 @Command(

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
-import sys.storage.raftcluster.operator.clients.RefusingApi;
+import sys.storage.raftcluster.operator.process.clients.RefusingApi;
 
 class MainTest {
 

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.observe.MemberReports;
-import sys.storage.raftcluster.operator.reason.BackupReason;
+import sys.storage.raftcluster.operator.pass.observe.MemberReports;
+import sys.storage.raftcluster.operator.pass.reason.BackupReason;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 import sys.storage.raftcluster.operator.workload.Names;
 

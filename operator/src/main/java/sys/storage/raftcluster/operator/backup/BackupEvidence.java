@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.reason.BackupReason;
+import sys.storage.raftcluster.operator.pass.reason.BackupReason;
 
 /** Derives the condition {@code BackedUp} from the RaftBackups of a cluster. */
 final class BackupEvidence {

@@ -14,7 +14,7 @@ import sys.storage.raftcluster.api.DestinationSpec;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftBackupStatus;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.watch.Unreadable;
+import sys.storage.raftcluster.operator.process.watch.Unreadable;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 
 /**

@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import sys.storage.raftcluster.api.BackupPhase;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftBackupStatus;
-import sys.storage.raftcluster.operator.reason.BackupReason;
-import sys.storage.raftcluster.operator.report.SpecState;
-import sys.storage.raftcluster.operator.report.WaitConditions;
+import sys.storage.raftcluster.operator.pass.reason.BackupReason;
+import sys.storage.raftcluster.operator.pass.report.SpecState;
+import sys.storage.raftcluster.operator.pass.report.WaitConditions;
 
 /** Tells tools whether a RaftBackup is in progress, has failed or is complete. */
 final class BackupProgress {

@@ -22,9 +22,9 @@ import sys.storage.raftcluster.api.DestinationSpec;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftBackupSpec;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.reason.BackupReason;
-import sys.storage.raftcluster.operator.report.ClusterGauges;
-import sys.storage.raftcluster.operator.report.ClusterGauges.Figure;
+import sys.storage.raftcluster.operator.pass.reason.BackupReason;
+import sys.storage.raftcluster.operator.pass.report.ClusterGauges;
+import sys.storage.raftcluster.operator.pass.report.ClusterGauges.Figure;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 
 /**

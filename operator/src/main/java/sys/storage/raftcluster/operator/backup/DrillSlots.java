@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.watch.Cached;
-import sys.storage.raftcluster.operator.watch.Unreadable;
+import sys.storage.raftcluster.operator.process.watch.Cached;
+import sys.storage.raftcluster.operator.process.watch.Unreadable;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 
 /**

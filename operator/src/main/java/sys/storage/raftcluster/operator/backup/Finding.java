@@ -2,8 +2,8 @@ package sys.storage.raftcluster.operator.backup;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
-import sys.storage.raftcluster.operator.reason.BackupReason;
-import sys.storage.raftcluster.operator.report.ClusterEvent;
+import sys.storage.raftcluster.operator.pass.reason.BackupReason;
+import sys.storage.raftcluster.operator.pass.report.ClusterEvent;
 
 /** What a condition says. */
 record Finding(boolean holds, BackupReason reason, String text) {

@@ -4,7 +4,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Optional;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.reason.BackupReason;
+import sys.storage.raftcluster.operator.pass.reason.BackupReason;
 
 /**
  * A RaftCluster's last drill (a test restore, see {@link RestoreDrills}). It is stored in an

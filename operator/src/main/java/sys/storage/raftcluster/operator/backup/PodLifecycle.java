@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sys.storage.raftcluster.operator.observe.StrandedPods;
-import sys.storage.raftcluster.operator.reason.BackupReason;
-import sys.storage.raftcluster.operator.watch.Cached;
+import sys.storage.raftcluster.operator.pass.observe.StrandedPods;
+import sys.storage.raftcluster.operator.pass.reason.BackupReason;
+import sys.storage.raftcluster.operator.process.watch.Cached;
 import sys.storage.raftcluster.operator.workload.Ownership;
 import sys.storage.raftcluster.operator.workload.WantedPod;
 

@@ -2,7 +2,7 @@ package sys.storage.raftcluster.operator.backup;
 
 import java.time.Instant;
 import java.util.Optional;
-import sys.storage.raftcluster.operator.reason.BackupReason;
+import sys.storage.raftcluster.operator.pass.reason.BackupReason;
 
 /** What has come of a wanted pod so far. */
 sealed interface PodOutcome {

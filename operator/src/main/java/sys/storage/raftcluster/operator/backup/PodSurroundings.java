@@ -8,8 +8,8 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
-import sys.storage.raftcluster.operator.observe.PodEvents;
-import sys.storage.raftcluster.operator.watch.ByName;
+import sys.storage.raftcluster.operator.pass.observe.PodEvents;
+import sys.storage.raftcluster.operator.process.watch.ByName;
 
 /** Reads what a pod's own status does not tell: the state of its Kubernetes node and its claim. */
 record PodSurroundings(KubernetesClient client) {

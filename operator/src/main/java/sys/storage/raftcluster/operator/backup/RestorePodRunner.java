@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.observe.LookupResult;
+import sys.storage.raftcluster.operator.pass.observe.LookupResult;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 import sys.storage.raftcluster.operator.workload.WantedPod;
 

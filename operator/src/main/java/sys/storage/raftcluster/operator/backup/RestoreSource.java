@@ -11,9 +11,9 @@ import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftBackupStatus;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RestoreSpec;
-import sys.storage.raftcluster.operator.observe.LookupResult;
-import sys.storage.raftcluster.operator.watch.ByName;
-import sys.storage.raftcluster.operator.watch.Unreadable;
+import sys.storage.raftcluster.operator.pass.observe.LookupResult;
+import sys.storage.raftcluster.operator.process.watch.ByName;
+import sys.storage.raftcluster.operator.process.watch.Unreadable;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 
 /**

@@ -28,16 +28,16 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.observe.MemberReports;
-import sys.storage.raftcluster.operator.observe.StatusReader;
-import sys.storage.raftcluster.operator.reason.BackupReason;
-import sys.storage.raftcluster.operator.report.ClusterEvent;
-import sys.storage.raftcluster.operator.report.ClusterGauges;
-import sys.storage.raftcluster.operator.report.ClusterGauges.Figure;
-import sys.storage.raftcluster.operator.turns.Lane;
-import sys.storage.raftcluster.operator.turns.Turns;
-import sys.storage.raftcluster.operator.watch.Cached;
-import sys.storage.raftcluster.operator.watch.Unreadable;
+import sys.storage.raftcluster.operator.pass.observe.MemberReports;
+import sys.storage.raftcluster.operator.pass.observe.StatusReader;
+import sys.storage.raftcluster.operator.pass.reason.BackupReason;
+import sys.storage.raftcluster.operator.pass.report.ClusterEvent;
+import sys.storage.raftcluster.operator.pass.report.ClusterGauges;
+import sys.storage.raftcluster.operator.pass.report.ClusterGauges.Figure;
+import sys.storage.raftcluster.operator.process.turns.Lane;
+import sys.storage.raftcluster.operator.process.turns.Turns;
+import sys.storage.raftcluster.operator.process.watch.Cached;
+import sys.storage.raftcluster.operator.process.watch.Unreadable;
 import sys.storage.raftcluster.operator.workload.BackupOwner;
 
 /**

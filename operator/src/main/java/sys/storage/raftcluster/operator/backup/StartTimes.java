@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.watch.Cached;
+import sys.storage.raftcluster.operator.process.watch.Cached;
 
 /**
  * Spreads the scheduled backups that are due together. The first starts at once, and each of the

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftBackupStatus;
-import sys.storage.raftcluster.operator.watch.Cached;
-import sys.storage.raftcluster.operator.watch.Pages;
-import sys.storage.raftcluster.operator.watch.Trimming;
-import sys.storage.raftcluster.operator.watch.Unreadable;
-import sys.storage.raftcluster.operator.watch.Watched;
+import sys.storage.raftcluster.operator.process.watch.Cached;
+import sys.storage.raftcluster.operator.process.watch.Pages;
+import sys.storage.raftcluster.operator.process.watch.Trimming;
+import sys.storage.raftcluster.operator.process.watch.Unreadable;
+import sys.storage.raftcluster.operator.process.watch.Watched;
 
 /** The cache of RaftBackups. Finished ones pile up, so they get only a share of the heap. */
 public final class WatchedBackups {

@@ -8,9 +8,9 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.act.KubernetesWrites;
-import sys.storage.raftcluster.operator.observe.KubernetesObjects;
-import sys.storage.raftcluster.operator.observe.ObservedClaim;
+import sys.storage.raftcluster.operator.pass.act.KubernetesWrites;
+import sys.storage.raftcluster.operator.pass.observe.KubernetesObjects;
+import sys.storage.raftcluster.operator.pass.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.watch.Pages;
-import sys.storage.raftcluster.operator.watch.Trimming;
+import sys.storage.raftcluster.operator.process.watch.Pages;
+import sys.storage.raftcluster.operator.process.watch.Trimming;
 
 /**
  * Removes finalizers in terminating namespaces when the operator shuts down. The operator may be

@@ -1,6 +1,6 @@
 package sys.storage.raftcluster.operator.tls;
 
-import sys.storage.raftcluster.operator.reason.Reason;
+import sys.storage.raftcluster.operator.pass.reason.Reason;
 
 /**
  * Why the members do not get the requested certificate.

@@ -14,7 +14,7 @@ import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raftcluster.api.Protection;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.TlsSpec;
-import sys.storage.raftcluster.operator.reason.HealthReason;
+import sys.storage.raftcluster.operator.pass.reason.HealthReason;
 import sys.storage.raftcluster.operator.workload.DesiredObjects;
 import sys.storage.raftcluster.operator.workload.Drift;
 import sys.storage.raftcluster.operator.workload.SecretTexts;

@@ -10,8 +10,8 @@ import sys.storage.raft.client.tls.CertificateNames;
 import sys.storage.raft.client.tls.MemberCredentials;
 import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raft.client.tls.UnusableFileException;
-import sys.storage.raftcluster.operator.reason.Reason;
-import sys.storage.raftcluster.operator.reason.TlsReason;
+import sys.storage.raftcluster.operator.pass.reason.Reason;
+import sys.storage.raftcluster.operator.pass.reason.TlsReason;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 
 /**

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 import java.util.Optional;
 import sys.storage.raftcluster.operator.backup.ApiErrors;
-import sys.storage.raftcluster.operator.reason.UserReason;
+import sys.storage.raftcluster.operator.pass.reason.UserReason;
 
 /** The result of a step that may have met an obstacle. */
 @FunctionalInterface

@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.Optional;
 import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.observe.ObservedTls;
+import sys.storage.raftcluster.operator.pass.observe.ObservedTls;
 import sys.storage.raftcluster.operator.workload.DesiredObjects;
 import sys.storage.raftcluster.operator.workload.Names;
 import sys.storage.raftcluster.operator.workload.Ownership;

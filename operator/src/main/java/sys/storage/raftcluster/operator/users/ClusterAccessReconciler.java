@@ -20,13 +20,13 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.RaftUser;
-import sys.storage.raftcluster.operator.reason.UserReason;
-import sys.storage.raftcluster.operator.turns.Intervals;
-import sys.storage.raftcluster.operator.turns.Lane;
-import sys.storage.raftcluster.operator.turns.Turns;
-import sys.storage.raftcluster.operator.watch.ByName;
-import sys.storage.raftcluster.operator.watch.Cached;
-import sys.storage.raftcluster.operator.watch.Unreadable;
+import sys.storage.raftcluster.operator.pass.reason.UserReason;
+import sys.storage.raftcluster.operator.process.turns.Intervals;
+import sys.storage.raftcluster.operator.process.turns.Lane;
+import sys.storage.raftcluster.operator.process.turns.Turns;
+import sys.storage.raftcluster.operator.process.watch.ByName;
+import sys.storage.raftcluster.operator.process.watch.Cached;
+import sys.storage.raftcluster.operator.process.watch.Unreadable;
 
 /**
  * Publishes a cluster's CA and the plugin's pods, and removes the users whose RaftUser is gone.

@@ -17,7 +17,7 @@ import sys.storage.raftcluster.api.BackupSpec;
 import sys.storage.raftcluster.api.DestinationSpec;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.backup.ApiErrors;
-import sys.storage.raftcluster.operator.watch.ByName;
+import sys.storage.raftcluster.operator.process.watch.ByName;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 import sys.storage.raftcluster.operator.workload.DesiredObjects;
 import sys.storage.raftcluster.operator.workload.Ownership;

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import sys.storage.raftcluster.api.RaftUser;
-import sys.storage.raftcluster.operator.login.LoginEntries;
+import sys.storage.raftcluster.operator.users.login.LoginEntries;
 
 /**
  * Draws passwords, and remembers those that have not reached their Secret. A new one in each pass

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.watch.ByName;
+import sys.storage.raftcluster.operator.process.watch.ByName;
 import sys.storage.raftcluster.operator.workload.DesiredObjects;
 import sys.storage.raftcluster.operator.workload.Ownership;
 import sys.storage.raftcluster.operator.workload.SecretTexts;

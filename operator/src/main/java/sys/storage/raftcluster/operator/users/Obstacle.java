@@ -1,8 +1,8 @@
 package sys.storage.raftcluster.operator.users;
 
 import java.time.Duration;
-import sys.storage.raftcluster.operator.reason.UserReason;
-import sys.storage.raftcluster.operator.report.SpecState;
+import sys.storage.raftcluster.operator.pass.reason.UserReason;
+import sys.storage.raftcluster.operator.pass.report.SpecState;
 
 /** What keeps a user from being ready. */
 final class Obstacle extends Exception {

@@ -22,14 +22,14 @@ import sys.storage.raft.client.admin.QuotaStatus;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftUser;
 import sys.storage.raftcluster.api.RaftUserStatus;
-import sys.storage.raftcluster.operator.observe.StatusReader;
-import sys.storage.raftcluster.operator.reason.UserReason;
-import sys.storage.raftcluster.operator.report.SpecState;
-import sys.storage.raftcluster.operator.report.WaitConditions;
-import sys.storage.raftcluster.operator.turns.Lane;
-import sys.storage.raftcluster.operator.turns.Turns;
-import sys.storage.raftcluster.operator.watch.Cached;
-import sys.storage.raftcluster.operator.watch.Unreadable;
+import sys.storage.raftcluster.operator.pass.observe.StatusReader;
+import sys.storage.raftcluster.operator.pass.reason.UserReason;
+import sys.storage.raftcluster.operator.pass.report.SpecState;
+import sys.storage.raftcluster.operator.pass.report.WaitConditions;
+import sys.storage.raftcluster.operator.process.turns.Lane;
+import sys.storage.raftcluster.operator.process.turns.Turns;
+import sys.storage.raftcluster.operator.process.watch.Cached;
+import sys.storage.raftcluster.operator.process.watch.Unreadable;
 
 /**
  * Checks each RaftUser periodically, because neither the store nor Secrets are watched. The {@link

@@ -9,10 +9,10 @@ import java.util.Optional;
 import sys.storage.raft.client.admin.QuotaStatus;
 import sys.storage.raft.client.admin.UsersApi;
 import sys.storage.raftcluster.api.RaftUser;
-import sys.storage.raftcluster.operator.login.LoginEntries;
-import sys.storage.raftcluster.operator.reason.UserReason;
-import sys.storage.raftcluster.operator.report.SpecState;
-import sys.storage.raftcluster.operator.watch.ByName;
+import sys.storage.raftcluster.operator.pass.reason.UserReason;
+import sys.storage.raftcluster.operator.pass.report.SpecState;
+import sys.storage.raftcluster.operator.process.watch.ByName;
+import sys.storage.raftcluster.operator.users.login.LoginEntries;
 import sys.storage.raftcluster.operator.workload.Drift;
 
 /**

@@ -15,9 +15,9 @@ import sys.storage.raftcluster.api.PasswordSecret;
 import sys.storage.raftcluster.api.Protection;
 import sys.storage.raftcluster.api.RaftUser;
 import sys.storage.raftcluster.api.RaftUserSpec;
-import sys.storage.raftcluster.operator.observe.LookupResult;
-import sys.storage.raftcluster.operator.observe.SecretPassword;
-import sys.storage.raftcluster.operator.reason.UserReason;
+import sys.storage.raftcluster.operator.pass.observe.LookupResult;
+import sys.storage.raftcluster.operator.pass.observe.SecretPassword;
+import sys.storage.raftcluster.operator.pass.reason.UserReason;
 import sys.storage.raftcluster.operator.tls.MemberKeyMaterial;
 import sys.storage.raftcluster.operator.tls.UserCertificates;
 

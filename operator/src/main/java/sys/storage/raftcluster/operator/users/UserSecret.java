@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import sys.storage.raftcluster.api.RaftUser;
-import sys.storage.raftcluster.operator.login.LoginEntries;
-import sys.storage.raftcluster.operator.observe.ClientEndpoint;
+import sys.storage.raftcluster.operator.pass.observe.ClientEndpoint;
 import sys.storage.raftcluster.operator.tls.MemberKeyMaterial;
+import sys.storage.raftcluster.operator.users.login.LoginEntries;
 import sys.storage.raftcluster.operator.workload.ClaimOwner;
 import sys.storage.raftcluster.operator.workload.Digest;
 

@@ -16,11 +16,11 @@ import sys.storage.raftcluster.api.PrefixSpec;
 import sys.storage.raftcluster.api.Protection;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftUser;
-import sys.storage.raftcluster.operator.act.OperatorEpoch;
-import sys.storage.raftcluster.operator.observe.AdminClients;
-import sys.storage.raftcluster.operator.observe.Observation;
-import sys.storage.raftcluster.operator.observe.ObservedPod;
-import sys.storage.raftcluster.operator.reason.UserReason;
+import sys.storage.raftcluster.operator.pass.act.OperatorEpoch;
+import sys.storage.raftcluster.operator.pass.observe.AdminClients;
+import sys.storage.raftcluster.operator.pass.observe.Observation;
+import sys.storage.raftcluster.operator.pass.observe.ObservedPod;
+import sys.storage.raftcluster.operator.pass.reason.UserReason;
 
 /** The admin calls for the users of one cluster. */
 record UserStore(RaftCluster cluster, Observation seen, AdminClients nodes, OperatorEpoch epoch) {

@@ -11,12 +11,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import sys.storage.raft.client.admin.UsersApi;
 import sys.storage.raftcluster.api.Protection;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.act.OperatorEpoch;
-import sys.storage.raftcluster.operator.observe.AdminClients;
-import sys.storage.raftcluster.operator.observe.ClientEndpoint;
-import sys.storage.raftcluster.operator.observe.MemberReports;
-import sys.storage.raftcluster.operator.observe.Observation;
-import sys.storage.raftcluster.operator.observe.TlsSecretCache;
+import sys.storage.raftcluster.operator.pass.act.OperatorEpoch;
+import sys.storage.raftcluster.operator.pass.observe.AdminClients;
+import sys.storage.raftcluster.operator.pass.observe.ClientEndpoint;
+import sys.storage.raftcluster.operator.pass.observe.MemberReports;
+import sys.storage.raftcluster.operator.pass.observe.Observation;
+import sys.storage.raftcluster.operator.pass.observe.TlsSecretCache;
 
 /** Finds the members of a cluster from what the main controller has just observed. Thread-safe. */
 public final class UserStores {

@@ -24,11 +24,11 @@ import java.util.Set;
 import sys.storage.harness.kubernetes.api.DeleteOptions;
 import sys.storage.harness.kubernetes.api.ResourceApi;
 import sys.storage.harness.kubernetes.api.WriteOptions;
+import sys.storage.harness.kubernetes.api.resource.BuiltInTypes;
+import sys.storage.harness.kubernetes.api.resource.ResourceTypes;
+import sys.storage.harness.kubernetes.api.store.ObjectStore;
 import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.harness.kubernetes.json.Meta;
-import sys.storage.harness.kubernetes.resource.BuiltInTypes;
-import sys.storage.harness.kubernetes.resource.ResourceTypes;
-import sys.storage.harness.kubernetes.store.ObjectStore;
 import sys.storage.raftcluster.api.AzureDestination;
 import sys.storage.raftcluster.api.BackupPhase;
 import sys.storage.raftcluster.api.BucketDestination;
@@ -43,10 +43,10 @@ import sys.storage.raftcluster.operator.edits.ApiCallFaults;
 import sys.storage.raftcluster.operator.edits.InProcessHttp;
 import sys.storage.raftcluster.operator.edits.Listed;
 import sys.storage.raftcluster.operator.edits.RecordedGauges;
-import sys.storage.raftcluster.operator.loop.TestOperator;
-import sys.storage.raftcluster.operator.observe.MemberReports;
-import sys.storage.raftcluster.operator.report.ClusterEvent;
-import sys.storage.raftcluster.operator.watch.Watched;
+import sys.storage.raftcluster.operator.pass.loop.TestOperator;
+import sys.storage.raftcluster.operator.pass.observe.MemberReports;
+import sys.storage.raftcluster.operator.pass.report.ClusterEvent;
+import sys.storage.raftcluster.operator.process.watch.Watched;
 
 /**
  * RaftClusters with backups at an API server in this process. Each pass is that of an operator that

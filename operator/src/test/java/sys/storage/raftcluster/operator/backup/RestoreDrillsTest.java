@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import sys.storage.raftcluster.operator.report.ClusterEvent;
+import sys.storage.raftcluster.operator.pass.report.ClusterEvent;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 
 /** Drills by operators that remember nothing. */

@@ -14,7 +14,7 @@ import sys.storage.harness.model.Specs;
 import sys.storage.raftcluster.api.BackupPhase;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.watch.Watched;
+import sys.storage.raftcluster.operator.process.watch.Watched;
 
 /** More finished backups than the operator has memory for. */
 class WatchedBackupsTest {

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import sys.storage.harness.kubernetes.api.ResourceApi;
 import sys.storage.harness.kubernetes.api.WriteOptions;
+import sys.storage.harness.kubernetes.api.resource.BuiltInTypes;
+import sys.storage.harness.kubernetes.api.resource.ResourceType;
+import sys.storage.harness.kubernetes.api.resource.ResourceTypes;
+import sys.storage.harness.kubernetes.api.store.ObjectStore;
 import sys.storage.harness.kubernetes.json.Meta;
-import sys.storage.harness.kubernetes.resource.BuiltInTypes;
-import sys.storage.harness.kubernetes.resource.ResourceType;
-import sys.storage.harness.kubernetes.resource.ResourceTypes;
-import sys.storage.harness.kubernetes.store.ObjectStore;
 
 /** The objects of one namespace, as the test reads and writes them behind the operator's back. */
 final class BackupStore {

@@ -36,10 +36,10 @@ import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.backup.RaftBackupReconciler;
 import sys.storage.raftcluster.operator.backup.ScheduledBackups;
-import sys.storage.raftcluster.operator.loop.TestOperator;
-import sys.storage.raftcluster.operator.observe.MemberReports;
-import sys.storage.raftcluster.operator.report.ClusterEvent;
-import sys.storage.raftcluster.operator.watch.Watched;
+import sys.storage.raftcluster.operator.pass.loop.TestOperator;
+import sys.storage.raftcluster.operator.pass.observe.MemberReports;
+import sys.storage.raftcluster.operator.pass.report.ClusterEvent;
+import sys.storage.raftcluster.operator.process.watch.Watched;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 
 /**

@@ -10,6 +10,11 @@ import java.util.Set;
 import sys.storage.harness.kubernetes.api.ApiError;
 import sys.storage.harness.kubernetes.api.ResourceApi;
 import sys.storage.harness.kubernetes.api.WriteOptions;
+import sys.storage.harness.kubernetes.api.resource.ResourceTypes;
+import sys.storage.harness.kubernetes.api.store.Change;
+import sys.storage.harness.kubernetes.api.store.ObjectKey;
+import sys.storage.harness.kubernetes.api.store.ObjectStore;
+import sys.storage.harness.kubernetes.api.store.Subscription;
 import sys.storage.harness.kubernetes.controllers.ClaimController;
 import sys.storage.harness.kubernetes.controllers.Controller;
 import sys.storage.harness.kubernetes.controllers.DisruptionController;
@@ -17,11 +22,6 @@ import sys.storage.harness.kubernetes.controllers.EphemeralVolumeController;
 import sys.storage.harness.kubernetes.controllers.GarbageCollector;
 import sys.storage.harness.kubernetes.controllers.StatefulSetController;
 import sys.storage.harness.kubernetes.json.Json;
-import sys.storage.harness.kubernetes.resource.ResourceTypes;
-import sys.storage.harness.kubernetes.store.Change;
-import sys.storage.harness.kubernetes.store.ObjectKey;
-import sys.storage.harness.kubernetes.store.ObjectStore;
-import sys.storage.harness.kubernetes.store.Subscription;
 
 /** The embedded API server with its controllers, which work when they are told to. */
 final class ControlPlane {

@@ -27,17 +27,17 @@ import sys.storage.harness.kubernetes.api.DeleteOptions;
 import sys.storage.harness.kubernetes.api.ResourceApi;
 import sys.storage.harness.kubernetes.api.ResourceApi.Part;
 import sys.storage.harness.kubernetes.api.WriteOptions;
+import sys.storage.harness.kubernetes.api.resource.BuiltInTypes;
+import sys.storage.harness.kubernetes.api.resource.ResourceType;
+import sys.storage.harness.kubernetes.api.resource.ResourceTypes;
+import sys.storage.harness.kubernetes.api.store.ObjectStore;
 import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.harness.kubernetes.json.Meta;
-import sys.storage.harness.kubernetes.resource.BuiltInTypes;
-import sys.storage.harness.kubernetes.resource.ResourceType;
-import sys.storage.harness.kubernetes.resource.ResourceTypes;
-import sys.storage.harness.kubernetes.store.ObjectStore;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.loop.RaftClusterReconciler;
 import sys.storage.raftcluster.operator.model.Members;
 import sys.storage.raftcluster.operator.model.ToolVerdict;
-import sys.storage.raftcluster.operator.observe.AdminClients;
+import sys.storage.raftcluster.operator.pass.loop.RaftClusterReconciler;
+import sys.storage.raftcluster.operator.pass.observe.AdminClients;
 
 /** One RaftCluster named demo with everything around it; each pass takes two seconds. */
 public final class EditedCluster {

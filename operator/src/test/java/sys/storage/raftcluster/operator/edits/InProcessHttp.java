@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import sys.storage.harness.kubernetes.api.ResourceApi;
 import sys.storage.harness.kubernetes.server.InProcessApi;
 import sys.storage.harness.kubernetes.server.InProcessApi.Answer;
-import sys.storage.raftcluster.operator.clients.KubeClients;
+import sys.storage.raftcluster.operator.process.clients.KubeClients;
 
 /** Carries the requests of a Kubernetes client to an API server in this process. */
 public final class InProcessHttp implements HttpClient.Factory {

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.backup.ScheduledBackups;
-import sys.storage.raftcluster.operator.watch.Cached;
+import sys.storage.raftcluster.operator.process.watch.Cached;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 
 /** A cache that is never behind, because each read lists the objects. */

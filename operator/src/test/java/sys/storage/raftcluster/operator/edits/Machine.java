@@ -15,9 +15,9 @@ import sys.storage.harness.kubernetes.api.DeleteOptions;
 import sys.storage.harness.kubernetes.api.ResourceApi;
 import sys.storage.harness.kubernetes.api.ResourceApi.Part;
 import sys.storage.harness.kubernetes.api.WriteOptions;
+import sys.storage.harness.kubernetes.api.resource.ResourceType;
 import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.harness.kubernetes.json.Meta;
-import sys.storage.harness.kubernetes.resource.ResourceType;
 import sys.storage.raftcluster.operator.model.Members;
 
 /**

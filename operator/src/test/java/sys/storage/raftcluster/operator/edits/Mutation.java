@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import sys.storage.harness.kubernetes.schema.Schema;
+import sys.storage.harness.kubernetes.api.schema.Schema;
 
 /** Changes one field of an object somewhere, to a value that its schema allows. */
 final class Mutation {

@@ -9,9 +9,9 @@ import sys.storage.harness.kubernetes.api.DeleteOptions;
 import sys.storage.harness.kubernetes.api.ResourceApi;
 import sys.storage.harness.kubernetes.api.ResourceApi.Part;
 import sys.storage.harness.kubernetes.api.WriteOptions;
+import sys.storage.harness.kubernetes.api.resource.ResourceType;
 import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.harness.kubernetes.json.Meta;
-import sys.storage.harness.kubernetes.resource.ResourceType;
 import sys.storage.raftcluster.operator.model.Members;
 
 /** People and programs that change, delete and replace the objects of a cluster. */

@@ -2,7 +2,7 @@ package sys.storage.raftcluster.operator.edits;
 
 import java.util.HashMap;
 import java.util.Map;
-import sys.storage.raftcluster.operator.report.ClusterGauges;
+import sys.storage.raftcluster.operator.pass.report.ClusterGauges;
 
 /** Keeps the backup metrics under keys such as {@code demo VERIFIED}. */
 public final class RecordedGauges implements ClusterGauges {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import sys.storage.raftcluster.operator.deletion.TerminatingNamespaceCleanup;
-import sys.storage.raftcluster.operator.loop.RaftClusterReconciler;
+import sys.storage.raftcluster.operator.pass.loop.RaftClusterReconciler;
 
 class TerminatingNamespaceTest {
 

@@ -16,6 +16,17 @@ import sys.storage.raft.client.admin.UsersApi;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
+import sys.storage.raft.engine.admin.DeclaredUsers;
+import sys.storage.raft.engine.admin.problem.ProblemException;
+import sys.storage.raft.engine.state.KeyValueState;
+import sys.storage.raft.engine.state.auth.Accounts;
+import sys.storage.raft.engine.state.command.Caller;
+import sys.storage.raft.engine.state.command.CommandWithCaller;
+import sys.storage.raft.engine.state.command.EtcdCommand;
+import sys.storage.raft.engine.state.command.EtcdCommand.Kind;
+import sys.storage.raft.engine.state.keyspace.history.HistoryLimits;
+import sys.storage.raft.engine.state.settings.ReplicatedSettings;
+import sys.storage.raft.engine.storage.snapshot.SnapshotInput;
 import sys.storage.raft.etcd.api.AuthDisableRequest;
 import sys.storage.raft.etcd.api.AuthEnableRequest;
 import sys.storage.raft.etcd.api.AuthRoleDeleteRequest;
@@ -25,17 +36,6 @@ import sys.storage.raft.etcd.api.AuthUserDeleteRequest;
 import sys.storage.raft.etcd.api.AuthUserGrantRoleRequest;
 import sys.storage.raft.etcd.api.DeclareUserRequest;
 import sys.storage.raft.etcd.api.SetQuotaRequest;
-import sys.storage.raft.node.admin.DeclaredUsers;
-import sys.storage.raft.node.problem.ProblemException;
-import sys.storage.raft.node.snapshot.SnapshotInput;
-import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.auth.Accounts;
-import sys.storage.raft.node.state.command.Caller;
-import sys.storage.raft.node.state.command.CommandWithCaller;
-import sys.storage.raft.node.state.command.EtcdCommand;
-import sys.storage.raft.node.state.command.EtcdCommand.Kind;
-import sys.storage.raft.node.state.history.HistoryLimits;
-import sys.storage.raft.node.state.settings.ReplicatedSettings;
 
 /** The real state machine behind the admin calls for users, which can fail or lose their answer. */
 final class UserData implements UsersApi, AutoCloseable {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raft.client.admin.StandbyApi;
-import sys.storage.raftcluster.operator.act.KubernetesWrites;
+import sys.storage.raftcluster.operator.pass.act.KubernetesWrites;
 
 /**
  * Stands between the operator and the outside, counts its calls, and lets one of them go wrong.

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.observe.ObservedProbe;
-import sys.storage.raftcluster.operator.observe.ObservedStorage;
+import sys.storage.raftcluster.operator.pass.observe.ObservedProbe;
+import sys.storage.raftcluster.operator.pass.observe.ObservedStorage;
 import sys.storage.raftcluster.operator.workload.ClaimTemplates;
 import sys.storage.raftcluster.operator.workload.VolumeRequest;
 

@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 import sys.storage.harness.model.Specs;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.RaftClusterSpec;
-import sys.storage.raftcluster.operator.observe.AdminClients;
+import sys.storage.raftcluster.operator.pass.observe.AdminClients;
 
 /** The model's Raft on pods and claims that an API server keeps. */
 public final class Members {

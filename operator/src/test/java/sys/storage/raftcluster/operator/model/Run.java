@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.AdminApi;
-import sys.storage.raftcluster.operator.act.ActionExecutor;
-import sys.storage.raftcluster.operator.loop.Reconciliation;
-import sys.storage.raftcluster.operator.observe.AdminClients;
-import sys.storage.raftcluster.operator.observe.KubernetesObjects;
-import sys.storage.raftcluster.operator.observe.NodeObserver;
-import sys.storage.raftcluster.operator.plan.Action;
-import sys.storage.raftcluster.operator.report.PassResult;
+import sys.storage.raftcluster.operator.pass.act.ActionExecutor;
+import sys.storage.raftcluster.operator.pass.loop.Reconciliation;
+import sys.storage.raftcluster.operator.pass.observe.AdminClients;
+import sys.storage.raftcluster.operator.pass.observe.KubernetesObjects;
+import sys.storage.raftcluster.operator.pass.observe.NodeObserver;
+import sys.storage.raftcluster.operator.pass.plan.Action;
+import sys.storage.raftcluster.operator.pass.report.PassResult;
 
 /** The operator's real passes against the model, with a clock that moves one second a pass. */
 public final class Run {

@@ -10,9 +10,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.RaftClusterStatus;
-import sys.storage.raftcluster.operator.observe.KubernetesObjects;
-import sys.storage.raftcluster.operator.observe.ObservedClaim;
-import sys.storage.raftcluster.operator.plan.Outcome;
+import sys.storage.raftcluster.operator.pass.observe.KubernetesObjects;
+import sys.storage.raftcluster.operator.pass.observe.ObservedClaim;
+import sys.storage.raftcluster.operator.pass.plan.Outcome;
 
 /**
  * What must hold whatever happens, one method for each rule and named like it; {@link #afterStep}

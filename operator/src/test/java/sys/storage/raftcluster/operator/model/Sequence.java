@@ -12,8 +12,8 @@ import sys.storage.harness.model.Specs;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.Phase;
 import sys.storage.raftcluster.api.RaftClusterSpec;
-import sys.storage.raftcluster.operator.plan.Action;
-import sys.storage.raftcluster.operator.plan.HoldReason;
+import sys.storage.raftcluster.operator.pass.plan.Action;
+import sys.storage.raftcluster.operator.pass.plan.HoldReason;
 
 /**
  * One cluster from its creation, under incidents, to the end: then everything is well again, nobody

@@ -11,10 +11,10 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import sys.storage.harness.model.Specs;
-import sys.storage.raftcluster.operator.plan.Action;
-import sys.storage.raftcluster.operator.reason.ProgressReason;
-import sys.storage.raftcluster.operator.reason.Reason;
-import sys.storage.raftcluster.operator.report.ClusterEvent;
+import sys.storage.raftcluster.operator.pass.plan.Action;
+import sys.storage.raftcluster.operator.pass.reason.ProgressReason;
+import sys.storage.raftcluster.operator.pass.reason.Reason;
+import sys.storage.raftcluster.operator.pass.report.ClusterEvent;
 
 /**
  * A user gives a command while a tool applies a fixed manifest at any moment, also in the middle of

@@ -25,7 +25,7 @@ final class PlannerMutants {
 
   /** The guard would hold back what a broken rule asks for. */
   private static Change withoutGuard() {
-    return in("plan.MajorityGuard", new Returns("isNeeded", false));
+    return in("pass.plan.MajorityGuard", new Returns("isNeeded", false));
   }
 
   /** The mutants that a repeated sync reveals. */
@@ -35,12 +35,12 @@ final class PlannerMutants {
             "a completed command is removed although a manifest declares it",
             "The next sync brings it back, and another disk is deleted.",
             killedBy("SyncsChangeNoOutcome"),
-            in("plan.Command", new Returns("mayReturn", false))),
+            in("pass.plan.Command", new Returns("mayReturn", false))),
         mutant(
             "a needless recovery in a manifest never expires",
             "It splits the cluster at the next passing outage.",
             killedBy("SyncsChangeNoOutcome"),
-            in("plan.QuorumLossRecovery", new Returns("expires", false))));
+            in("pass.plan.QuorumLossRecovery", new Returns("expires", false))));
   }
 
   /** The mutants that only a change of role can reveal. */
@@ -50,34 +50,34 @@ final class PlannerMutants {
             "a standby takes over from a silent primary by default",
             "A primary that is only cut off goes on accepting writes.",
             killedBy("TakeoversAreConfirmed"),
-            in("observe.PrimarySecret", new CallReplaced("access", "promotion", "automatic"))),
+            in("pass.observe.PrimarySecret", new CallReplaced("access", "promotion", "automatic"))),
         mutant(
             "a takeover is confirmed without the annotation",
             "The same, because no person has looked at the primary.",
             killedBy("TakeoversAreConfirmed"),
-            in("plan.EtcdMove", new CallGives("confirmedCode", "equals", true))),
+            in("pass.plan.EtcdMove", new CallGives("confirmedCode", "equals", true))),
         mutant(
             "a fenced cluster is promoted",
             "It has no replicaOf either, and would become a second primary.",
             killedBy("FencedStaysFenced"),
             in(
-                "plan.StandbyTransition",
+                "pass.plan.StandbyTransition",
                 new CallReplaced("mayBePromoted", "equals", "isOrIsFenced"))),
         mutant(
             "the access is deleted while fencing is pending",
             "No member could tell the former primary to stop accepting writes.",
             killedBy("AccessStaysUntilFenced"),
-            in("plan.StandbyTransition", new Returns("isFencingPending", false))),
+            in("pass.plan.StandbyTransition", new Returns("isFencingPending", false))),
         mutant(
             "a late undo makes the cluster follow etcd again",
             "etcd is gone, so no store would accept writes.",
             killedBy("SwitchIsFinal"),
-            in("plan.EtcdMove", new Returns("hasOwnData", false))),
+            in("pass.plan.EtcdMove", new Returns("hasOwnData", false))),
         mutant(
             "the access changes before a switch is undone",
             "An access that forces would complete the switch.",
             killedBy("UndoPrecedesAccess"),
-            in("plan.EtcdMove", new Returns("isPromoting", false))));
+            in("pass.plan.EtcdMove", new Returns("isPromoting", false))));
   }
 
   /** The mutants that a move of storage reveals. */
@@ -87,13 +87,13 @@ final class PlannerMutants {
             "a member moves while another is unhealthy",
             "The second of three voters loses its disk.",
             killedBy("StorageMovesKeepMajorities"),
-            in("plan.StorageMove", new Returns("unhealthyVoters", Optional.empty())),
+            in("pass.plan.StorageMove", new Returns("unhealthyVoters", Optional.empty())),
             withoutGuard()),
         mutant(
             "volumes are replaced without permission",
             "A typing error that names another class deletes every disk.",
             killedBy("MembersKeepTheirClaims"),
-            in("plan.StorageMove", new Returns("notPermitted", Optional.empty()))));
+            in("pass.plan.StorageMove", new Returns("notPermitted", Optional.empty()))));
   }
 
   /** The mutants that failing Kubernetes nodes and zones reveal. */
@@ -103,53 +103,55 @@ final class PlannerMutants {
             "a recovery deletes the former members' volumes",
             "Their machines may return with the only copies of acknowledged writes.",
             killedBy("LastCopiesStay"),
-            in("plan.LastCopyGuard", new Returns("hasVolume", false))),
+            in("pass.plan.LastCopyGuard", new Returns("hasVolume", false))),
         mutant(
             "the budget trusts the readiness of pods",
             "The pod of a dead node stays ready, so a drain takes the second of three voters.",
             killedBy("EvictionsKeepMajorities"),
-            in("plan.Evictions", new Returns("countsAsAvailable", false))),
+            in("pass.plan.Evictions", new Returns("countsAsAvailable", false))),
         mutant(
             "a new cluster is forced while the Service selects all pods",
             "The former majority may return before the operator's next pass.",
             killedBy("ServiceSelectsOneCluster"),
-            in("plan.FormerMembers", new Returns("exclude", Optional.empty()))),
+            in("pass.plan.FormerMembers", new Returns("exclude", Optional.empty()))),
         mutant(
             "the Service selects all pods as soon as the new cluster has a leader",
             "The former members still have their disks.",
             killedBy("ServiceSelectsOneCluster"),
-            in("plan.FormerMembers", new Returns("mayRun", false))),
+            in("pass.plan.FormerMembers", new Returns("mayRun", false))),
         mutant(
             "a leader in a terminating pod is ignored",
             "Its kubelet may hang, and no change is possible without a leader.",
             killedBy("TerminatingLeadersAreFound"),
-            in("observe.NodeObserver", new CallGives("usable", "isLeader", false))),
+            in("pass.observe.NodeObserver", new CallGives("usable", "isLeader", false))),
         mutant(
             "the condition on placement ignores zones",
             "Two voters on different nodes may fail with one zone.",
             killedBy("FaultToleranceIsTrue"),
-            in("plan.Spread", new CallsInstead("survives", "fullestZone", "fullestNode"))),
+            in("pass.plan.Spread", new CallsInstead("survives", "fullestZone", "fullestNode"))),
         mutant(
             "the condition on placement counts silent voters",
             "A cluster that has lost one of three voters survives no further loss.",
             killedBy("FaultToleranceIsTrue"),
-            in("plan.Spread", new CallGives("of", "contains", true))),
+            in("pass.plan.Spread", new CallGives("of", "contains", true))),
         mutant(
             "healing does not ask for a majority",
             "The other one of two voters is healthy, but cannot replace its peer.",
             killedBy("HealingKeepsMajorities"),
-            in("plan.Healing", new CallGives("othersAreHealthy", "holds", true)),
+            in("pass.plan.Healing", new CallGives("othersAreHealthy", "holds", true)),
             withoutGuard()),
         mutant(
             "healing ignores the health of the other voters",
             "The disk that it gives up may be needed for the next majority.",
             killedBy("HealingKeepsMajorities", "HealingWaitsForAllOthers"),
-            in("plan.Healing", new Returns("isHealthy", true))),
+            in("pass.plan.Healing", new Returns("isHealthy", true))),
         mutant(
             "healing deletes a volume although storage is to be retained",
             "The user has asked to keep every disk.",
             killedBy("RetainedClaimsStay"),
-            in("plan.ClaimMaintenance", new CallGives("discardClaim", "retainStorage", false))));
+            in(
+                "pass.plan.ClaimMaintenance",
+                new CallGives("discardClaim", "retainStorage", false))));
   }
 
   /** The mutants that a change of the members' memory reveals. */
@@ -164,7 +166,7 @@ final class PlannerMutants {
             "a cluster shrinks before it is updated",
             "The restart of the only voter stops all writes.",
             killedBy("UpdateComesBeforeScaleIn"),
-            in("plan.UpdateOrder", new Returns("updateFirst", Optional.empty()))));
+            in("pass.plan.UpdateOrder", new Returns("updateFirst", Optional.empty()))));
   }
 
   static Mutant ofLaggingVoter() {
@@ -181,29 +183,29 @@ final class PlannerMutants {
             "a lesser obstacle wins over an outage",
             "A pod that waits for a Kubernetes node gets ten minutes, while no client is served.",
             killedBy("OutagesFail"),
-            in("report.SpecProgress", new Returns("outage", Optional.empty()))),
+            in("pass.report.SpecProgress", new Returns("outage", Optional.empty()))),
         mutant(
             "a spec is in effect as soon as the planner rests",
             "The last pod of a rolling update may still be starting, or may never start.",
             killedBy("CurrentMeansInEffect"),
-            in("report.SpecProgress", new Returns("awaited", Optional.empty()))),
+            in("pass.report.SpecProgress", new Returns("awaited", Optional.empty()))),
         mutant(
             "a voter that does not answer is taken for none",
             "What could not be seen is not absent.",
             killedBy("VotersLeaveForAReason"),
-            in("plan.Situation", new CallGives("silent", "named", Optional.empty())),
-            in("plan.NextVoters", new CallGives("of", "named", Optional.empty()))),
+            in("pass.plan.Situation", new CallGives("silent", "named", Optional.empty())),
+            in("pass.plan.NextVoters", new CallGives("of", "named", Optional.empty()))),
         mutant(
             "a restart passes a waiting scale-out",
             "The only voter stops while its new peers start.",
             killedBy("GrowthComesFirst"),
-            in("plan.UpdateOrder", new Returns("growsFirst", false))),
+            in("pass.plan.UpdateOrder", new Returns("growsFirst", false))),
         mutant(
             "a leader of the past is believed",
             "A partition has deposed it, and its view is of the past (strimzi #10941).",
             killedBy("MembersKeepTheirPods", "MembersKeepTheirClaims", "RestartsKeepMajorities"),
             in(
-                "observe.NodeObserver",
+                "pass.observe.NodeObserver",
                 new CallsInstead("leader", "max", "min"),
                 new ConstantIs("confirmed", 1, 0)),
             withoutGuard()),
@@ -211,111 +213,117 @@ final class PlannerMutants {
             "a disk is known by its position",
             "A wiped one is another member, and has forgotten what that one promised.",
             killedBy("NewVotersAreReady"),
-            in("plan.Situation", new CallReplaced("ordinalState", "contains#1", "containsName"))),
+            in(
+                "pass.plan.Situation",
+                new CallReplaced("ordinalState", "contains#1", "containsName"))),
         mutant(
             "an empty disk is reason to create a cluster",
             "Pravega's operator bootstrapped a second ensemble.",
             killedBy("OneBirth", "MembersKeepTheirPods"),
-            in("plan.ClusterCreation", new CallGives("plan", "bootstrapped", false))),
+            in("pass.plan.ClusterCreation", new CallGives("plan", "bootstrapped", false))),
         mutant(
             "a claim is deleted by its name",
             "By now another disk may have the name (pravega #312).",
             killedBy("ClaimsGoByUid"),
-            in("plan.Housekeeping", new CallGives("deleteSurplusClaim", "uid", ""))),
+            in("pass.plan.Housekeeping", new CallGives("deleteSurplusClaim", "uid", ""))),
         mutant(
             "claims are deleted before their members have left",
             "They hold what was acknowledged.",
             killedBy("MembersKeepTheirClaims"),
             in(
-                "plan.Housekeeping",
+                "pass.plan.Housekeeping",
                 new CallReplaced("deleteSurplusClaim", "max", "first"),
                 new CallGives("deleteSurplusClaim", "containsKey", false))),
         mutant(
             "claims are deleted although storage is to be retained",
             "Somebody wants to look at it first.",
             killedBy("RetainedClaimsStay"),
-            in("plan.Housekeeping", new CallGives("deleteSurplusClaim", "retainStorage", false))),
+            in(
+                "pass.plan.Housekeeping",
+                new CallGives("deleteSurplusClaim", "retainStorage", false))),
         mutant(
             "pods are scaled away before their members have left",
             "Two of five voters gone at once is one more failure away from a standstill.",
             killedBy("MembersKeepTheirPods"),
-            in("plan.Housekeeping", new CallGives("shrink", "inUse", 0)),
+            in("pass.plan.Housekeeping", new CallGives("shrink", "inUse", 0)),
             withoutGuard()),
         mutant(
             "pods of members do not come back",
             "Who scales the StatefulSet by hand takes the majority away for good.",
             killedBy("EventuallySettles"),
-            in("plan.MissingPods", new Returns("restore", Optional.empty()))),
+            in("pass.plan.MissingPods", new Returns("restore", Optional.empty()))),
         mutant(
             "a cluster is put to sleep in a joint configuration",
             "It wakes up needing two majorities.",
             killedBy("JointChangeEndsFirst"),
             in(
-                "plan.Hibernation",
+                "pass.plan.Hibernation",
                 new CallGives("plan", "isPresent", false),
                 new Returns("isJoint", false))),
         mutant(
             "the budget counts pods in place of voters",
             "Learners would pay for voters.",
             killedBy("BudgetIsRight", "SettledIsAsSpecified"),
-            in("plan.Evictions", new CallReplaced("wanted", "maxUnavailable#1", "halfOfThePods"))),
+            in(
+                "pass.plan.Evictions",
+                new CallReplaced("wanted", "maxUnavailable#1", "halfOfThePods"))),
         mutant(
             "the budget is not lowered before a joint configuration",
             "The smaller half loses its majority to a drain.",
             killedBy("BudgetIsRight", "EvictionsKeepMajorities"),
-            in("plan.ChangePreconditions", new Returns("limitDisruption", Optional.empty()))),
+            in("pass.plan.ChangePreconditions", new Returns("limitDisruption", Optional.empty()))),
         mutant(
             "the budget forgets the voter that is being replaced",
             "Its successor's pod is ready, so that Kubernetes sees nothing missing.",
             killedBy("BudgetIsRight", "EvictionsKeepMajorities"),
-            in("plan.QuorumArithmetic", new Returns("succeeded", false))),
+            in("pass.plan.QuorumArithmetic", new Returns("succeeded", false))),
         mutant(
             "a leader is restarted as it is",
             "Writes wait for an election (coreos etcd-operator #1191).",
             killedBy("LeadersHandOver"),
-            in("plan.RollingUpdate", new Returns("handOver", Optional.empty()))),
+            in("pass.plan.RollingUpdate", new Returns("handOver", Optional.empty()))),
         mutant(
             "a leader that leaves does not hand over",
             "The same, in a membership change (tidb-operator #3341).",
             killedBy("LeavingLeadersHandOver"),
-            in("plan.ChangePreconditions", new Returns("transferLeader", Optional.empty()))),
+            in("pass.plan.ChangePreconditions", new Returns("transferLeader", Optional.empty()))),
         mutant(
             "a scale-in does not ask for a majority",
             "The rest could not commit that it is the rest.",
             killedBy("ScaleInKeepsMajority"),
-            in("plan.ChangePreconditions", new Returns("refused", Optional.empty()))),
+            in("pass.plan.ChangePreconditions", new Returns("refused", Optional.empty()))),
         mutant(
             "a living cluster is forced",
             "What the majority has acknowledged since is lost.",
             killedBy("LivingClustersAreNotForced"),
-            in("plan.QuorumLossRecovery", new Returns("outOfReach", Optional.empty()))),
+            in("pass.plan.QuorumLossRecovery", new Returns("outOfReach", Optional.empty()))),
         mutant(
             "voters are restarted side by side",
             "Each restart is one more voter down.",
             killedBy("OneVoterAtATime", "RestartsKeepMajorities"),
-            in("plan.QuorumArithmetic", new Returns("mayRestart", true)),
+            in("pass.plan.QuorumArithmetic", new Returns("mayRestart", true)),
             withoutGuard(),
-            in("plan.RollingUpdate", new Returns("anotherIsOnItsWay", false))),
+            in("pass.plan.RollingUpdate", new Returns("anotherIsOnItsWay", false))),
         mutant(
             "a disk is given up whatever the others hold",
             "A request does not skip the arithmetic.",
             killedBy("RestartsKeepMajorities", "MembersKeepTheirClaims", "DataStaysOnMajorities"),
-            in("plan.MemberReplacement", new Returns("neededForMajority", Optional.empty())),
+            in("pass.plan.MemberReplacement", new Returns("neededForMajority", Optional.empty())),
             withoutGuard()),
         mutant(
             "learners vote before they have caught up",
             "A majority of empty disks elects anybody.",
             killedBy("NewVotersAreReady"),
-            in("plan.Situation", new CallReplaced("learner", "orElse#1", "yes"))),
+            in("pass.plan.Situation", new CallReplaced("learner", "orElse#1", "yes"))),
         mutant(
             "a paused cluster is changed",
             "Somebody else is at work on it.",
             killedBy("PausedIsLeftAlone"),
-            in("plan.Planner", new CallGives("plan", "paused", false))),
+            in("pass.plan.Planner", new CallGives("plan", "paused", false))),
         mutant(
             "calls do not say which operator makes them",
             "One of the past could not be refused (Kleppmann 2016, fencing).",
             killedBy("OrdersCarryTheirEpoch"),
-            in("act.ActionExecutor", new CallGives("execute", "getAsLong", Long.MAX_VALUE))));
+            in("pass.act.ActionExecutor", new CallGives("execute", "getAsLong", Long.MAX_VALUE))));
   }
 }

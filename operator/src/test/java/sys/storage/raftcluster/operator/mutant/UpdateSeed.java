@@ -5,11 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.LongFunction;
-import sys.storage.raftcluster.operator.act.ApiServerWrites;
 import sys.storage.raftcluster.operator.edits.EditedCluster;
 import sys.storage.raftcluster.operator.edits.UpdateStory;
-import sys.storage.raftcluster.operator.loop.TestOperator;
 import sys.storage.raftcluster.operator.model.Broken;
+import sys.storage.raftcluster.operator.pass.act.ApiServerWrites;
+import sys.storage.raftcluster.operator.pass.loop.TestOperator;
 
 /** Like {@link PlannerSeed}, for the rules that need real pod templates. */
 public final class UpdateSeed implements LongFunction<Map<String, String>> {

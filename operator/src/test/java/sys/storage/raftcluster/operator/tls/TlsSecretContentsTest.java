@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import sys.storage.raft.client.tls.CertificateNames;
 import sys.storage.raft.client.tls.MemberCredentials;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.reason.TlsReason;
+import sys.storage.raftcluster.operator.pass.reason.TlsReason;
 import sys.storage.raftcluster.operator.workload.Ownership;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 

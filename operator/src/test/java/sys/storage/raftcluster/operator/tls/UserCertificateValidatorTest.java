@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import sys.storage.raftcluster.operator.reason.Reason;
-import sys.storage.raftcluster.operator.reason.TlsReason;
+import sys.storage.raftcluster.operator.pass.reason.Reason;
+import sys.storage.raftcluster.operator.pass.reason.TlsReason;
 import sys.storage.raftcluster.operator.workload.Names;
 
 /** Which files of a user the members get, and what the user is told about the others. */

@@ -9,6 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import sys.storage.harness.kubernetes.api.ResourceApi;
 import sys.storage.harness.kubernetes.api.WriteOptions;
+import sys.storage.harness.kubernetes.api.resource.BuiltInTypes;
+import sys.storage.harness.kubernetes.api.resource.ResourceTypes;
+import sys.storage.harness.kubernetes.api.store.ObjectKey;
+import sys.storage.harness.kubernetes.api.store.ObjectStore;
 import sys.storage.harness.kubernetes.controllers.ClaimController;
 import sys.storage.harness.kubernetes.controllers.ControlLoop;
 import sys.storage.harness.kubernetes.controllers.Controller;
@@ -26,11 +30,7 @@ import sys.storage.harness.kubernetes.kubelet.Kubelet;
 import sys.storage.harness.kubernetes.machine.DirectoryLock;
 import sys.storage.harness.kubernetes.machine.FileTree;
 import sys.storage.harness.kubernetes.machine.WholeFile;
-import sys.storage.harness.kubernetes.resource.BuiltInTypes;
-import sys.storage.harness.kubernetes.resource.ResourceTypes;
 import sys.storage.harness.kubernetes.server.ApiServer;
-import sys.storage.harness.kubernetes.store.ObjectKey;
-import sys.storage.harness.kubernetes.store.ObjectStore;
 
 /**
  * A running control plane: API server, controllers and node in this process, the pods' containers

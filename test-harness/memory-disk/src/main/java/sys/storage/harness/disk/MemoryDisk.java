@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import sys.storage.raft.node.disk.Disk;
-import sys.storage.raft.node.disk.DiskFile;
+import sys.storage.raft.disk.Disk;
+import sys.storage.raft.disk.DiskFile;
 
 /**
  * A file system in memory that forgets like a real one. A loss of power ({@link #crash}) keeps what

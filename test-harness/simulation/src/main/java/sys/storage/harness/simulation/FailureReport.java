@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
-import sys.storage.harness.simulation.picture.SpaceTime;
+import sys.storage.harness.simulation.display.picture.SpaceTime;
 import sys.storage.harness.simulation.script.Printer;
 import sys.storage.harness.simulation.script.Scenario;
 import sys.storage.harness.simulation.shrink.Budget;

@@ -11,13 +11,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import sys.storage.harness.simulation.branches.BranchCoverage;
+import sys.storage.harness.simulation.coverage.branches.BranchCoverage;
 import sys.storage.harness.simulation.invariant.Violation;
+import sys.storage.harness.simulation.runs.standby.EtcdMoveRun;
+import sys.storage.harness.simulation.runs.standby.StandbyRun;
+import sys.storage.harness.simulation.runs.state.StateRun;
+import sys.storage.harness.simulation.runs.watch.WatchRun;
 import sys.storage.harness.simulation.shrink.Budget;
-import sys.storage.harness.simulation.standby.EtcdMoveRun;
-import sys.storage.harness.simulation.standby.StandbyRun;
-import sys.storage.harness.simulation.state.StateRun;
-import sys.storage.harness.simulation.watch.WatchRun;
 
 /** Runs many seeds, or replays a single one. */
 @Command(

@@ -1,7 +1,7 @@
 package sys.storage.harness.simulation;
 
 import java.util.function.LongConsumer;
-import sys.storage.harness.simulation.node.Probe;
+import sys.storage.harness.simulation.world.node.Probe;
 import sys.storage.raft.core.RaftCore;
 import sys.storage.raft.core.SafetyMode;
 

@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import sys.storage.harness.seeds.TestSeed;
-import sys.storage.harness.simulation.standby.EtcdMoveRun;
-import sys.storage.harness.simulation.standby.StandbyRun;
-import sys.storage.harness.simulation.state.StateRun;
-import sys.storage.harness.simulation.watch.WatchRun;
+import sys.storage.harness.simulation.runs.standby.EtcdMoveRun;
+import sys.storage.harness.simulation.runs.standby.StandbyRun;
+import sys.storage.harness.simulation.runs.state.StateRun;
+import sys.storage.harness.simulation.runs.watch.WatchRun;
 
 /**
  * A few runs: the first seeds, and others that are drawn from {@link TestSeed}. The name of each

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.LongFunction;
 import sys.storage.harness.simulation.SeedRun;
 import sys.storage.harness.simulation.SimulationFailure;
-import sys.storage.harness.simulation.node.Probe;
+import sys.storage.harness.simulation.world.node.Probe;
 import sys.storage.raft.core.RaftCore;
 import sys.storage.raft.core.SafetyMode;
 

@@ -15,16 +15,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import sys.storage.harness.bench.Bench;
+import sys.storage.harness.bench.BenchOptions;
+import sys.storage.harness.bench.BenchOptions.Part;
+import sys.storage.harness.bench.compare.Rivals;
+import sys.storage.harness.bench.compare.StorePair;
+import sys.storage.harness.bench.compare.StoreStarter;
 import sys.storage.harness.kubernetes.machine.DirectoryLock;
-import sys.storage.harness.lab.bench.Bench;
-import sys.storage.harness.lab.bench.BenchOptions;
-import sys.storage.harness.lab.bench.BenchOptions.Part;
-import sys.storage.harness.lab.cluster.StepFailed;
-import sys.storage.harness.lab.compare.Rivals;
-import sys.storage.harness.lab.compare.StorePair;
-import sys.storage.harness.lab.compare.StoreStarter;
-import sys.storage.harness.lab.laboratory.Laboratory;
-import sys.storage.harness.lab.terminal.Terminal;
+import sys.storage.harness.testbed.cluster.StepFailed;
+import sys.storage.harness.testbed.laboratory.Laboratory;
+import sys.storage.harness.testbed.terminal.Terminal;
 
 /** Benchmarks a cluster on this machine. */
 @Command(

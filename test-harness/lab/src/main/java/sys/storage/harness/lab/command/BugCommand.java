@@ -12,13 +12,13 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import sys.storage.harness.kubernetes.machine.DirectoryLock;
-import sys.storage.harness.lab.laboratory.Laboratory;
-import sys.storage.harness.lab.laboratory.Laboratory.Ground;
-import sys.storage.harness.lab.laboratory.LaboratoryException;
 import sys.storage.harness.lab.reproduction.Bug;
 import sys.storage.harness.lab.reproduction.Reproduction;
 import sys.storage.harness.lab.reproduction.ReproductionOptions;
-import sys.storage.harness.lab.terminal.Terminal;
+import sys.storage.harness.testbed.laboratory.Laboratory;
+import sys.storage.harness.testbed.laboratory.Laboratory.Ground;
+import sys.storage.harness.testbed.laboratory.LaboratoryException;
+import sys.storage.harness.testbed.terminal.Terminal;
 
 /** Shows what an unsafe mode breaks. */
 @Command(

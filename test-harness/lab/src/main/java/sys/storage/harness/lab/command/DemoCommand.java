@@ -14,11 +14,11 @@ import sys.storage.harness.lab.demo.DemoOptions;
 import sys.storage.harness.lab.demo.DemoResult;
 import sys.storage.harness.lab.demo.Picture;
 import sys.storage.harness.lab.demo.Report;
-import sys.storage.harness.lab.figures.Figure;
-import sys.storage.harness.lab.laboratory.Laboratory;
-import sys.storage.harness.lab.laboratory.Laboratory.Ground;
-import sys.storage.harness.lab.load.LoadOptions;
-import sys.storage.harness.lab.terminal.Terminal;
+import sys.storage.harness.testbed.figures.Figure;
+import sys.storage.harness.testbed.laboratory.Laboratory;
+import sys.storage.harness.testbed.laboratory.Laboratory.Ground;
+import sys.storage.harness.testbed.load.LoadOptions;
+import sys.storage.harness.testbed.terminal.Terminal;
 
 /** Runs the demonstration. */
 @Command(

@@ -5,8 +5,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import sys.storage.harness.kubernetes.machine.DirectoryLock;
-import sys.storage.harness.lab.laboratory.Laboratory;
-import sys.storage.harness.lab.terminal.Terminal;
+import sys.storage.harness.testbed.laboratory.Laboratory;
+import sys.storage.harness.testbed.terminal.Terminal;
 
 /** Stops the laboratory, and removes its data. */
 @Command(

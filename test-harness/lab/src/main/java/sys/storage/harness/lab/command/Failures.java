@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParseResult;
-import sys.storage.harness.lab.laboratory.LaboratoryException;
+import sys.storage.harness.testbed.laboratory.LaboratoryException;
 
 /** Reports an expected failure in one sentence. Only an unexpected one gets a stack trace. */
 final class Failures implements IExecutionExceptionHandler {

@@ -7,7 +7,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
-import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.harness.testbed.laboratory.Laboratory;
 import sys.storage.raft.client.settings.Durations;
 
 /** The options that all fault injection commands share. */

@@ -1,15 +1,15 @@
 package sys.storage.harness.lab.command;
 
 import java.time.Duration;
-import sys.storage.harness.lab.cluster.Cluster;
-import sys.storage.harness.lab.cluster.Members;
-import sys.storage.harness.lab.fault.FaultFailed;
-import sys.storage.harness.lab.fault.FaultJournal;
-import sys.storage.harness.lab.fault.Network;
-import sys.storage.harness.lab.laboratory.Laboratory;
-import sys.storage.harness.lab.laboratory.LaboratoryException;
-import sys.storage.harness.lab.terminal.Ink;
-import sys.storage.harness.lab.terminal.Terminal;
+import sys.storage.harness.testbed.cluster.Cluster;
+import sys.storage.harness.testbed.cluster.Members;
+import sys.storage.harness.testbed.fault.FaultFailed;
+import sys.storage.harness.testbed.fault.FaultJournal;
+import sys.storage.harness.testbed.fault.Network;
+import sys.storage.harness.testbed.laboratory.Laboratory;
+import sys.storage.harness.testbed.laboratory.LaboratoryException;
+import sys.storage.harness.testbed.terminal.Ink;
+import sys.storage.harness.testbed.terminal.Terminal;
 
 /** What all fault injection commands share: cluster access, the fault journal, and healing. */
 final class FaultWork {

@@ -1,7 +1,7 @@
 package sys.storage.harness.lab.command;
 
 import java.util.concurrent.locks.LockSupport;
-import sys.storage.harness.lab.terminal.Terminal;
+import sys.storage.harness.testbed.terminal.Terminal;
 
 /**
  * Runs a cleanup action if Ctrl-C or SIGTERM interrupts a command. The program then exits with 130

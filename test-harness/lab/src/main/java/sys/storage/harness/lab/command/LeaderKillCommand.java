@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import sys.storage.harness.lab.cluster.MemberView;
-import sys.storage.harness.lab.fault.FaultFailed;
-import sys.storage.harness.lab.laboratory.LaboratoryException;
 import sys.storage.harness.patience.Patience;
+import sys.storage.harness.testbed.cluster.MemberView;
+import sys.storage.harness.testbed.fault.FaultFailed;
+import sys.storage.harness.testbed.laboratory.LaboratoryException;
 
 /** Kills the leader. */
 @Command(

@@ -16,16 +16,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import sys.storage.harness.kubernetes.machine.DirectoryLock;
-import sys.storage.harness.lab.cluster.Cluster;
-import sys.storage.harness.lab.laboratory.Laboratory;
-import sys.storage.harness.lab.laboratory.Laboratory.Ground;
-import sys.storage.harness.lab.laboratory.LaboratoryException;
 import sys.storage.harness.lab.livepage.PageServer;
 import sys.storage.harness.lab.livepage.RealShow;
 import sys.storage.harness.lab.livepage.Show;
 import sys.storage.harness.lab.livepage.SimulatedShow;
-import sys.storage.harness.lab.terminal.Ink;
-import sys.storage.harness.lab.terminal.Terminal;
+import sys.storage.harness.testbed.cluster.Cluster;
+import sys.storage.harness.testbed.laboratory.Laboratory;
+import sys.storage.harness.testbed.laboratory.Laboratory.Ground;
+import sys.storage.harness.testbed.laboratory.LaboratoryException;
+import sys.storage.harness.testbed.terminal.Ink;
+import sys.storage.harness.testbed.terminal.Terminal;
 import sys.storage.raftcluster.api.RaftCluster;
 
 /** Serves the page that shows why joint consensus is needed. */

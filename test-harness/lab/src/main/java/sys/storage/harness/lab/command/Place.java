@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
-import sys.storage.harness.lab.laboratory.LabHome;
-import sys.storage.harness.lab.laboratory.Laboratory;
-import sys.storage.harness.lab.laboratory.Laboratory.Ground;
-import sys.storage.harness.lab.laboratory.LaboratoryException;
-import sys.storage.harness.lab.terminal.Terminal;
+import sys.storage.harness.testbed.laboratory.LabHome;
+import sys.storage.harness.testbed.laboratory.Laboratory;
+import sys.storage.harness.testbed.laboratory.Laboratory.Ground;
+import sys.storage.harness.testbed.laboratory.LaboratoryException;
+import sys.storage.harness.testbed.terminal.Terminal;
 
 /** The options that select a laboratory. */
 final class Place {

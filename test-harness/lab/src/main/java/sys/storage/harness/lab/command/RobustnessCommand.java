@@ -13,12 +13,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import sys.storage.harness.kubernetes.machine.DirectoryLock;
-import sys.storage.harness.lab.laboratory.Laboratory;
-import sys.storage.harness.lab.laboratory.Laboratory.Ground;
 import sys.storage.harness.lab.robustness.Judge;
 import sys.storage.harness.lab.robustness.Robustness;
-import sys.storage.harness.lab.terminal.Ink;
-import sys.storage.harness.lab.terminal.Terminal;
+import sys.storage.harness.testbed.laboratory.Laboratory;
+import sys.storage.harness.testbed.laboratory.Laboratory.Ground;
+import sys.storage.harness.testbed.terminal.Ink;
+import sys.storage.harness.testbed.terminal.Terminal;
 
 /** Runs etcd's robustness tests against members under faults. */
 @Command(

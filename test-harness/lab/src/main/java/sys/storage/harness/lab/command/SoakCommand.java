@@ -13,13 +13,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import sys.storage.harness.kubernetes.machine.DirectoryLock;
-import sys.storage.harness.lab.laboratory.Laboratory;
-import sys.storage.harness.lab.laboratory.Laboratory.Ground;
 import sys.storage.harness.lab.soak.Soak;
 import sys.storage.harness.lab.soak.SoakOptions;
 import sys.storage.harness.lab.soak.SoakReport;
 import sys.storage.harness.lab.soak.SoakResult;
-import sys.storage.harness.lab.terminal.Terminal;
+import sys.storage.harness.testbed.laboratory.Laboratory;
+import sys.storage.harness.testbed.laboratory.Laboratory.Ground;
+import sys.storage.harness.testbed.terminal.Terminal;
 
 /** Runs the soak test: several minutes of random faults under load. */
 @Command(

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import sys.storage.harness.lab.laboratory.StartCache;
-import sys.storage.harness.lab.terminal.Terminal;
+import sys.storage.harness.testbed.laboratory.StartCache;
+import sys.storage.harness.testbed.terminal.Terminal;
 
 /** Creates the members' start cache. The build runs this command. */
 @Command(

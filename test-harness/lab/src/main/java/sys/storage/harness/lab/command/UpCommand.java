@@ -5,10 +5,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import sys.storage.harness.kubernetes.machine.DirectoryLock;
-import sys.storage.harness.lab.laboratory.Laboratory;
-import sys.storage.harness.lab.laboratory.Laboratory.Ground;
-import sys.storage.harness.lab.terminal.Ink;
-import sys.storage.harness.lab.terminal.Terminal;
+import sys.storage.harness.testbed.laboratory.Laboratory;
+import sys.storage.harness.testbed.laboratory.Laboratory.Ground;
+import sys.storage.harness.testbed.terminal.Ink;
+import sys.storage.harness.testbed.terminal.Terminal;
 
 /** Starts the laboratory and leaves it running. */
 @Command(

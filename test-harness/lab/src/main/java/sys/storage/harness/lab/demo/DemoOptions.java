@@ -1,7 +1,7 @@
 package sys.storage.harness.lab.demo;
 
 import java.nio.file.Path;
-import sys.storage.harness.lab.load.LoadOptions;
+import sys.storage.harness.testbed.load.LoadOptions;
 
 /**
  * The options of the demo.

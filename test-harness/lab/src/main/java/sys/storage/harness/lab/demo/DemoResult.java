@@ -4,13 +4,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import sys.storage.harness.lab.check.Verdict;
-import sys.storage.harness.lab.figures.Figure;
-import sys.storage.harness.lab.figures.Pauses;
-import sys.storage.harness.lab.figures.Throughput;
-import sys.storage.harness.lab.figures.Window;
-import sys.storage.harness.lab.history.Operation;
 import sys.storage.harness.patience.ProcessorUse;
+import sys.storage.harness.testbed.check.Verdict;
+import sys.storage.harness.testbed.figures.Figure;
+import sys.storage.harness.testbed.figures.Pauses;
+import sys.storage.harness.testbed.figures.Throughput;
+import sys.storage.harness.testbed.figures.Window;
+import sys.storage.harness.testbed.history.Operation;
 
 /**
  * The result of the demo.

@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.toMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Watch;
 import java.util.Map;
-import sys.storage.harness.lab.cluster.Cluster;
-import sys.storage.harness.lab.cluster.Members;
+import sys.storage.harness.testbed.cluster.Cluster;
+import sys.storage.harness.testbed.cluster.Members;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.ReconfigStep;
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import sys.storage.harness.lab.figures.Window;
 import sys.storage.harness.patience.ProcessorUse;
+import sys.storage.harness.testbed.figures.Window;
 
 /** The script's measurements that the history does not contain. Only one thread may write. */
 final class Measurements {

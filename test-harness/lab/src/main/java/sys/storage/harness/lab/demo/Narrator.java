@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import sys.storage.harness.lab.cluster.Await;
-import sys.storage.harness.lab.cluster.StepFailed;
-import sys.storage.harness.lab.figures.Window;
-import sys.storage.harness.lab.history.HistoryRecorder;
-import sys.storage.harness.lab.terminal.Ink;
-import sys.storage.harness.lab.terminal.Terminal;
+import sys.storage.harness.testbed.cluster.Await;
+import sys.storage.harness.testbed.cluster.StepFailed;
+import sys.storage.harness.testbed.figures.Window;
+import sys.storage.harness.testbed.history.HistoryRecorder;
+import sys.storage.harness.testbed.terminal.Ink;
+import sys.storage.harness.testbed.terminal.Terminal;
 
 /**
  * Prints each step of the script as it runs: its name, the equivalent user command, a progress line

@@ -6,10 +6,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import sys.storage.harness.lab.figures.Throughput;
-import sys.storage.harness.lab.figures.Window;
-import sys.storage.harness.lab.picture.Chart;
 import sys.storage.harness.linearizability.picture.Svg;
+import sys.storage.harness.testbed.figures.Throughput;
+import sys.storage.harness.testbed.figures.Window;
+import sys.storage.harness.testbed.picture.Chart;
 
 /**
  * Draws a run as an SVG chart: acknowledged writes per second over time, with the steps below. The

@@ -2,20 +2,20 @@ package sys.storage.harness.lab.demo;
 
 import java.util.Locale;
 import java.util.Optional;
-import sys.storage.harness.lab.check.AcknowledgedWrites;
-import sys.storage.harness.lab.check.Verdict;
-import sys.storage.harness.lab.figures.Figure;
-import sys.storage.harness.lab.figures.Latency;
-import sys.storage.harness.lab.figures.Pauses;
-import sys.storage.harness.lab.figures.Throughput;
-import sys.storage.harness.lab.figures.Window;
-import sys.storage.harness.lab.history.Operation;
-import sys.storage.harness.lab.terminal.Ink;
-import sys.storage.harness.lab.terminal.Sparkline;
-import sys.storage.harness.lab.terminal.Table;
-import sys.storage.harness.lab.terminal.Table.Cell;
-import sys.storage.harness.lab.terminal.Terminal;
 import sys.storage.harness.patience.ProcessorUse;
+import sys.storage.harness.testbed.check.AcknowledgedWrites;
+import sys.storage.harness.testbed.check.Verdict;
+import sys.storage.harness.testbed.figures.Figure;
+import sys.storage.harness.testbed.figures.Latency;
+import sys.storage.harness.testbed.figures.Pauses;
+import sys.storage.harness.testbed.figures.Throughput;
+import sys.storage.harness.testbed.figures.Window;
+import sys.storage.harness.testbed.history.Operation;
+import sys.storage.harness.testbed.terminal.Ink;
+import sys.storage.harness.testbed.terminal.Sparkline;
+import sys.storage.harness.testbed.terminal.Table;
+import sys.storage.harness.testbed.terminal.Table.Cell;
+import sys.storage.harness.testbed.terminal.Terminal;
 
 /** Prints the result of the demo: timeline, load, measurements, checks and a closing sentence. */
 public final class Report {

@@ -3,14 +3,14 @@ package sys.storage.harness.lab.demo;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
-import sys.storage.harness.lab.cluster.Await;
-import sys.storage.harness.lab.cluster.Cluster;
-import sys.storage.harness.lab.cluster.MemberView;
-import sys.storage.harness.lab.cluster.Members;
-import sys.storage.harness.lab.figures.Window;
-import sys.storage.harness.lab.history.HistoryRecorder;
-import sys.storage.harness.lab.laboratory.Laboratory;
-import sys.storage.harness.lab.load.Load;
+import sys.storage.harness.testbed.cluster.Await;
+import sys.storage.harness.testbed.cluster.Cluster;
+import sys.storage.harness.testbed.cluster.MemberView;
+import sys.storage.harness.testbed.cluster.Members;
+import sys.storage.harness.testbed.figures.Window;
+import sys.storage.harness.testbed.history.HistoryRecorder;
+import sys.storage.harness.testbed.laboratory.Laboratory;
+import sys.storage.harness.testbed.load.Load;
 
 /**
  * The steps of the demo. Each step returns as soon as it has taken effect. Its timeout, which grows

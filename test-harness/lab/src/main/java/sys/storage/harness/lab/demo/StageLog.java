@@ -3,7 +3,7 @@ package sys.storage.harness.lab.demo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
-import sys.storage.harness.lab.figures.Window;
+import sys.storage.harness.testbed.figures.Window;
 
 /** Collects the stages that a watch on the cluster reports. Thread-safe. */
 final class StageLog {

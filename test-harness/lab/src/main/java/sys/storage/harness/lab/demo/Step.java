@@ -2,7 +2,7 @@ package sys.storage.harness.lab.demo;
 
 import java.util.List;
 import java.util.StringJoiner;
-import sys.storage.harness.lab.figures.Window;
+import sys.storage.harness.testbed.figures.Window;
 
 /**
  * A completed step of a run.

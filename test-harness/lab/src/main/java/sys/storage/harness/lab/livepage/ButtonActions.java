@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import sys.storage.harness.lab.cluster.Cluster;
-import sys.storage.harness.lab.cluster.MemberView;
-import sys.storage.harness.lab.cluster.Members;
-import sys.storage.harness.lab.fault.FaultFailed;
-import sys.storage.harness.lab.fault.Network;
-import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.harness.testbed.cluster.Cluster;
+import sys.storage.harness.testbed.cluster.MemberView;
+import sys.storage.harness.testbed.cluster.Members;
+import sys.storage.harness.testbed.fault.FaultFailed;
+import sys.storage.harness.testbed.fault.Network;
+import sys.storage.harness.testbed.laboratory.Laboratory;
 
 /** Applies button presses to a real cluster, one at a time. */
 final class ButtonActions implements AutoCloseable {

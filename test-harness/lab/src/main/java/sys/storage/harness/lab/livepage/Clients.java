@@ -16,13 +16,13 @@ import sys.storage.harness.linearizability.model.KeyValue;
 import sys.storage.harness.linearizability.model.KeyValue.Input;
 import sys.storage.harness.linearizability.model.KeyValue.Output;
 import sys.storage.harness.linearizability.verdict.Verdict;
-import sys.storage.harness.simulation.recording.Camera;
+import sys.storage.harness.simulation.display.recording.Camera;
 import sys.storage.harness.simulation.script.ClientStep;
 import sys.storage.harness.simulation.script.Outcome;
 import sys.storage.harness.simulation.script.Step;
 import sys.storage.harness.simulation.script.play.Player;
-import sys.storage.raft.node.display.ClusterDisplayFrame;
-import sys.storage.raft.node.display.ClusterDisplayFrame.Claim;
+import sys.storage.raft.engine.admin.display.ClusterDisplayFrame;
+import sys.storage.raft.engine.admin.display.ClusterDisplayFrame.Claim;
 
 /**
  * The clients of one simulated cluster. Each client sends one request to the leader on its side of

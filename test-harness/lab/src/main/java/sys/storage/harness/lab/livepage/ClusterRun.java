@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import sys.storage.harness.simulation.client.ClientWatch;
-import sys.storage.harness.simulation.recording.Camera;
+import sys.storage.harness.simulation.display.recording.Camera;
 import sys.storage.harness.simulation.script.Fact;
 import sys.storage.harness.simulation.script.FlowStep;
 import sys.storage.harness.simulation.script.MachineStep;
@@ -20,11 +19,12 @@ import sys.storage.harness.simulation.script.Step;
 import sys.storage.harness.simulation.script.play.Audience;
 import sys.storage.harness.simulation.script.play.Player;
 import sys.storage.harness.simulation.script.play.World;
-import sys.storage.harness.simulation.timeline.Timeline;
+import sys.storage.harness.simulation.world.client.ClientWatch;
+import sys.storage.harness.simulation.world.timeline.Timeline;
 import sys.storage.raft.core.SafetyMode;
-import sys.storage.raft.node.display.ClusterDisplayFrame;
-import sys.storage.raft.node.display.ClusterDisplayFrame.Claim;
-import sys.storage.raft.node.display.ClusterDisplayFrame.Part;
+import sys.storage.raft.engine.admin.display.ClusterDisplayFrame;
+import sys.storage.raft.engine.admin.display.ClusterDisplayFrame.Claim;
+import sys.storage.raft.engine.admin.display.ClusterDisplayFrame.Part;
 
 /**
  * One of the two simulated clusters. Each click extends the cluster's scenario, and every visible

@@ -2,7 +2,7 @@ package sys.storage.harness.lab.livepage;
 
 import java.util.List;
 import java.util.Optional;
-import sys.storage.raft.node.display.ClusterDisplayFrame;
+import sys.storage.raft.engine.admin.display.ClusterDisplayFrame;
 
 /**
  * The state of one cluster and its clients, valid until the next moment in the list.

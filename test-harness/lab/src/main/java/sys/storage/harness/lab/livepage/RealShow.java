@@ -13,12 +13,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import sys.storage.harness.lab.cluster.Cluster;
-import sys.storage.harness.lab.cluster.MemberView;
-import sys.storage.harness.lab.cluster.Members;
-import sys.storage.harness.lab.fault.FaultFailed;
-import sys.storage.harness.lab.laboratory.Laboratory;
-import sys.storage.raft.node.page.WebPage;
+import sys.storage.harness.testbed.cluster.Cluster;
+import sys.storage.harness.testbed.cluster.MemberView;
+import sys.storage.harness.testbed.cluster.Members;
+import sys.storage.harness.testbed.fault.FaultFailed;
+import sys.storage.harness.testbed.laboratory.Laboratory;
+import sys.storage.raft.server.http.page.WebPage;
 
 /**
  * Shows a real cluster as one of its members sees it, and adds buttons. {@code GET events} relays

@@ -1,6 +1,6 @@
 package sys.storage.harness.lab.livepage;
 
-import sys.storage.raft.node.page.WebPage;
+import sys.storage.raft.server.http.page.WebPage;
 
 /** The back end of a page: simulated clusters or a real one. Thread-safe. */
 public interface Show extends AutoCloseable {

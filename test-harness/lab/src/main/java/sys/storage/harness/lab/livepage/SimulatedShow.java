@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sys.storage.raft.node.page.WebPage;
+import sys.storage.raft.server.http.page.WebPage;
 
 /** Two simulated clusters side by side. {@code POST play} simulates a list of clicks. */
 public final class SimulatedShow implements Show {

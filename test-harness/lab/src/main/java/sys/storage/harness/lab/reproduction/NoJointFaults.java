@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
-import sys.storage.harness.lab.cluster.Cluster;
-import sys.storage.harness.lab.cluster.StepFailed;
-import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.harness.testbed.cluster.Cluster;
+import sys.storage.harness.testbed.cluster.StepFailed;
+import sys.storage.harness.testbed.laboratory.Laboratory;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.SafetyMode;
 

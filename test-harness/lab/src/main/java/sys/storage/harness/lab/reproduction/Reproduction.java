@@ -9,14 +9,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import sys.storage.harness.lab.laboratory.Laboratory;
-import sys.storage.harness.lab.terminal.Ink;
-import sys.storage.harness.lab.terminal.Terminal;
 import sys.storage.harness.linearizability.command.Story;
 import sys.storage.harness.linearizability.model.KeyValue;
 import sys.storage.harness.linearizability.model.KeyValue.Input;
 import sys.storage.harness.linearizability.model.KeyValue.Output;
 import sys.storage.harness.linearizability.verdict.Verdict;
+import sys.storage.harness.testbed.laboratory.Laboratory;
+import sys.storage.harness.testbed.terminal.Ink;
+import sys.storage.harness.testbed.terminal.Terminal;
 
 /**
  * Runs a schedule repeatedly, each time in the unsafe and the safe mode, and reports the results.

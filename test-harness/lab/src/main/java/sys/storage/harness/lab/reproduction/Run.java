@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import sys.storage.harness.lab.check.Judgement;
-import sys.storage.harness.lab.cluster.Cluster;
-import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.harness.testbed.check.Judgement;
+import sys.storage.harness.testbed.cluster.Cluster;
+import sys.storage.harness.testbed.laboratory.Laboratory;
 
 /** Runs a schedule once, on a new cluster that is deleted afterwards. */
 final class Run {

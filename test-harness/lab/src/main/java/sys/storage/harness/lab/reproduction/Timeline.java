@@ -13,10 +13,10 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import sys.storage.harness.lab.history.HistoryRecorder;
 import sys.storage.harness.linearizability.format.Note;
 import sys.storage.harness.linearizability.model.KeyValue.Input;
 import sys.storage.harness.linearizability.model.KeyValue.Output;
+import sys.storage.harness.testbed.history.HistoryRecorder;
 
 /** Records a run: the history for the checker, and the events for the report. Not thread-safe. */
 final class Timeline implements Closeable {

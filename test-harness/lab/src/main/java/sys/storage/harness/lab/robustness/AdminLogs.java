@@ -8,14 +8,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Optional;
-import sys.storage.harness.lab.cluster.StepFailed;
+import sys.storage.harness.testbed.cluster.StepFailed;
 import sys.storage.raft.client.Exchange;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminSecrets;
-import sys.storage.raft.node.export.LogAnswer;
-import sys.storage.raft.node.export.LogMark;
-import sys.storage.raft.node.export.LogPage;
+import sys.storage.raft.engine.admin.export.LogAnswer;
+import sys.storage.raft.engine.admin.export.LogMark;
+import sys.storage.raft.engine.admin.export.LogPage;
 
 /** Reads the members' committed logs through the admin route that the log archive uses. */
 final class AdminLogs implements AutoCloseable {

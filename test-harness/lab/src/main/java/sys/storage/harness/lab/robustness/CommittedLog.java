@@ -10,15 +10,15 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import sys.storage.harness.lab.cluster.StepFailed;
+import sys.storage.harness.testbed.cluster.StepFailed;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.engine.admin.export.LogAnswer;
+import sys.storage.raft.engine.admin.export.LogMark;
+import sys.storage.raft.engine.admin.export.LogPage;
+import sys.storage.raft.engine.state.command.EtcdCommand;
+import sys.storage.raft.engine.state.command.EtcdFailure;
 import sys.storage.raft.etcd.api.LimitedGrantRequest;
-import sys.storage.raft.node.export.LogAnswer;
-import sys.storage.raft.node.export.LogMark;
-import sys.storage.raft.node.export.LogPage;
-import sys.storage.raft.node.state.command.EtcdCommand;
-import sys.storage.raft.node.state.command.EtcdFailure;
 
 /**
  * A copy of a cluster's committed log from its first entry. The copy grows while the cluster runs,

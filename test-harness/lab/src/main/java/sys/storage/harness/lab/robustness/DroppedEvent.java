@@ -1,6 +1,6 @@
 package sys.storage.harness.lab.robustness;
 
-import sys.storage.harness.lab.laboratory.Programs;
+import sys.storage.harness.testbed.laboratory.Programs;
 
 /** A control with one {@link EventDroppingMember}, and with no other fault. */
 record DroppedEvent() implements Story {

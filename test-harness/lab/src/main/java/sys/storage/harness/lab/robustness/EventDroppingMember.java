@@ -5,10 +5,10 @@ import java.util.function.Consumer;
 import sys.storage.harness.mutation.Edit;
 import sys.storage.harness.mutation.Mutant;
 import sys.storage.harness.mutation.MutantWorld;
+import sys.storage.raft.engine.store.watch.WatchMultiplexer;
 import sys.storage.raft.etcd.api.Event;
 import sys.storage.raft.etcd.api.WatchResponse;
-import sys.storage.raft.node.Main;
-import sys.storage.raft.node.watch.WatchMultiplexer;
+import sys.storage.raft.server.Main;
 
 /**
  * The entry point of a cluster whose first member never sends the watch event of one revision. The

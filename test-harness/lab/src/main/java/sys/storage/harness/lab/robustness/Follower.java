@@ -4,11 +4,11 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import sys.storage.harness.lab.cluster.Await;
-import sys.storage.harness.lab.cluster.Cluster;
-import sys.storage.harness.lab.cluster.DirectReach;
-import sys.storage.harness.lab.cluster.NodeReach;
-import sys.storage.harness.lab.cluster.Sideline;
+import sys.storage.harness.testbed.cluster.Await;
+import sys.storage.harness.testbed.cluster.Cluster;
+import sys.storage.harness.testbed.cluster.DirectReach;
+import sys.storage.harness.testbed.cluster.NodeReach;
+import sys.storage.harness.testbed.cluster.Sideline;
 
 /** Follows a running cluster: it gives the traffic the current members, and copies their log. */
 final class Follower implements AutoCloseable {

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import sys.storage.harness.lab.cluster.StepFailed;
+import sys.storage.harness.testbed.cluster.StepFailed;
 import sys.storage.raft.client.Json;
 
 /**

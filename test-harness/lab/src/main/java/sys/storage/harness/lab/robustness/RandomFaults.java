@@ -1,8 +1,8 @@
 package sys.storage.harness.lab.robustness;
 
 import java.io.IOException;
-import sys.storage.harness.lab.history.HistoryRecorder;
 import sys.storage.harness.lab.soak.ScalingUnderFaults;
+import sys.storage.harness.testbed.history.HistoryRecorder;
 
 /** An ordinary run: a safe cluster is scaled under the faults that a seed chooses. */
 record RandomFaults(long seed) implements Story {

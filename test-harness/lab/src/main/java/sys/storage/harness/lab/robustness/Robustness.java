@@ -6,14 +6,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import sys.storage.harness.kubernetes.machine.FileTree;
-import sys.storage.harness.lab.cluster.Await;
-import sys.storage.harness.lab.cluster.Cluster;
-import sys.storage.harness.lab.cluster.Members;
-import sys.storage.harness.lab.cluster.StepFailed;
-import sys.storage.harness.lab.fault.FaultFailed;
-import sys.storage.harness.lab.laboratory.Laboratory;
-import sys.storage.harness.lab.terminal.Ink;
-import sys.storage.harness.lab.terminal.Terminal;
+import sys.storage.harness.testbed.cluster.Await;
+import sys.storage.harness.testbed.cluster.Cluster;
+import sys.storage.harness.testbed.cluster.Members;
+import sys.storage.harness.testbed.cluster.StepFailed;
+import sys.storage.harness.testbed.fault.FaultFailed;
+import sys.storage.harness.testbed.laboratory.Laboratory;
+import sys.storage.harness.testbed.terminal.Ink;
+import sys.storage.harness.testbed.terminal.Terminal;
 
 /**
  * Plays stories, each on a new cluster, and has them judged. The first unexpected result ends the

@@ -1,8 +1,8 @@
 package sys.storage.harness.lab.robustness;
 
 import java.io.IOException;
-import sys.storage.harness.lab.fault.Network;
 import sys.storage.harness.lab.reproduction.NoJointFaults;
+import sys.storage.harness.testbed.fault.Network;
 
 /**
  * A control with the faults of bug 2. Without joint consensus, both sides of the partition commit

@@ -2,12 +2,12 @@ package sys.storage.harness.lab.robustness;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import sys.storage.harness.lab.cluster.Await;
-import sys.storage.harness.lab.cluster.Cluster;
-import sys.storage.harness.lab.cluster.MemberView;
-import sys.storage.harness.lab.cluster.Members;
-import sys.storage.harness.lab.laboratory.Laboratory;
-import sys.storage.harness.lab.terminal.Terminal;
+import sys.storage.harness.testbed.cluster.Await;
+import sys.storage.harness.testbed.cluster.Cluster;
+import sys.storage.harness.testbed.cluster.MemberView;
+import sys.storage.harness.testbed.cluster.Members;
+import sys.storage.harness.testbed.laboratory.Laboratory;
+import sys.storage.harness.testbed.terminal.Terminal;
 
 /**
  * The cluster of one run.

@@ -1,8 +1,8 @@
 package sys.storage.harness.lab.robustness;
 
 import java.io.IOException;
-import sys.storage.harness.lab.laboratory.Laboratory;
-import sys.storage.harness.lab.laboratory.Programs;
+import sys.storage.harness.testbed.laboratory.Laboratory;
+import sys.storage.harness.testbed.laboratory.Programs;
 
 /** What happens to a cluster of three members in one run, and what the judge must say about it. */
 interface Story {

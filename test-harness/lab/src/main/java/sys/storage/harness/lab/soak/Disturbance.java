@@ -2,9 +2,9 @@ package sys.storage.harness.lab.soak;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.function.BooleanSupplier;
-import sys.storage.harness.lab.cluster.Await;
-import sys.storage.harness.lab.fault.FaultFailed;
 import sys.storage.harness.linearizability.format.Note;
+import sys.storage.harness.testbed.cluster.Await;
+import sys.storage.harness.testbed.fault.FaultFailed;
 
 /** Injects the deck's faults one at a time. Each is verified, held, removed and recorded. */
 final class Disturbance {
@@ -27,7 +27,7 @@ final class Disturbance {
   /**
    * Injects faults while {@code wanted} is true. No fault is active on return.
    *
-   * @throws sys.storage.harness.lab.cluster.StepFailed if the cluster does not recover
+   * @throws sys.storage.harness.testbed.cluster.StepFailed if the cluster does not recover
    */
   void run(BooleanSupplier wanted) {
     while (wanted.getAsBoolean()) {

@@ -5,9 +5,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import sys.storage.harness.lab.history.HistoryRecorder;
-import sys.storage.harness.lab.terminal.Terminal;
 import sys.storage.harness.linearizability.format.Note;
+import sys.storage.harness.testbed.history.HistoryRecorder;
+import sys.storage.harness.testbed.terminal.Terminal;
 
 /**
  * Prints the faults and scaling steps, records them in the history, and counts them. Only those

@@ -2,9 +2,9 @@ package sys.storage.harness.lab.soak;
 
 import java.util.List;
 import java.util.concurrent.locks.Lock;
-import sys.storage.harness.lab.cluster.Cluster;
-import sys.storage.harness.lab.cluster.Members;
-import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.harness.testbed.cluster.Cluster;
+import sys.storage.harness.testbed.cluster.Members;
+import sys.storage.harness.testbed.laboratory.Laboratory;
 
 /** Injects each kind of fault. Not thread-safe. */
 final class Faults {
@@ -31,9 +31,9 @@ final class Faults {
   /**
    * Injects the fault of a card, and returns once its effect is verified.
    *
-   * @throws sys.storage.harness.lab.fault.FaultFailed if the fault has no effect, or cannot be
+   * @throws sys.storage.harness.testbed.fault.FaultFailed if the fault has no effect, or cannot be
    *     injected now
-   * @throws sys.storage.harness.lab.cluster.StepFailed if the wait for the effect times out
+   * @throws sys.storage.harness.testbed.cluster.StepFailed if the wait for the effect times out
    */
   ActiveFault begin(Deck.Card card) {
     var victims = Victims.among(members, card.choice());

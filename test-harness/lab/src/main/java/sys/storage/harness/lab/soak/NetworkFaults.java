@@ -2,10 +2,10 @@ package sys.storage.harness.lab.soak;
 
 import java.time.Duration;
 import java.util.List;
-import sys.storage.harness.lab.cluster.MemberView;
-import sys.storage.harness.lab.cluster.Members;
-import sys.storage.harness.lab.fault.Impairment;
-import sys.storage.harness.lab.fault.Network;
+import sys.storage.harness.testbed.cluster.MemberView;
+import sys.storage.harness.testbed.cluster.Members;
+import sys.storage.harness.testbed.fault.Impairment;
+import sys.storage.harness.testbed.fault.Network;
 
 /** Faults of the links between members, and slow fsyncs. They expire if they are not removed. */
 final class NetworkFaults {

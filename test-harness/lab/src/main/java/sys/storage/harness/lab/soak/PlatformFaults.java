@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Predicate;
-import sys.storage.harness.lab.cluster.Await;
-import sys.storage.harness.lab.cluster.Cluster;
-import sys.storage.harness.lab.cluster.MemberView;
-import sys.storage.harness.lab.cluster.Members;
-import sys.storage.harness.lab.fault.FaultFailed;
-import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.harness.testbed.cluster.Await;
+import sys.storage.harness.testbed.cluster.Cluster;
+import sys.storage.harness.testbed.cluster.MemberView;
+import sys.storage.harness.testbed.cluster.Members;
+import sys.storage.harness.testbed.fault.FaultFailed;
+import sys.storage.harness.testbed.laboratory.Laboratory;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.NodeStatus;
 

@@ -2,7 +2,7 @@ package sys.storage.harness.lab.soak;
 
 import java.time.Duration;
 import java.util.Set;
-import sys.storage.harness.lab.history.HistoryRecorder;
+import sys.storage.harness.testbed.history.HistoryRecorder;
 
 /** Decides when the faults and the scaling end, and announces a longer run once. Thread-safe. */
 final class RunLength {

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BooleanSupplier;
-import sys.storage.harness.lab.cluster.Await;
-import sys.storage.harness.lab.cluster.Cluster;
 import sys.storage.harness.linearizability.format.Note;
+import sys.storage.harness.testbed.cluster.Await;
+import sys.storage.harness.testbed.cluster.Cluster;
 
 /** Scales from three members to five and back, repeatedly. Sometimes reverts a change midway. */
 final class Scaling {
@@ -40,7 +40,7 @@ final class Scaling {
   /**
    * Scales while {@code wanted} is true, and finishes with three members.
    *
-   * @throws sys.storage.harness.lab.cluster.StepFailed if a change does not complete
+   * @throws sys.storage.harness.testbed.cluster.StepFailed if a change does not complete
    */
   void run(BooleanSupplier wanted) {
     int replicas = FEW;
@@ -56,7 +56,7 @@ final class Scaling {
   /**
    * Scales to five members and back to three, and completes both changes.
    *
-   * @throws sys.storage.harness.lab.cluster.StepFailed if a change does not complete
+   * @throws sys.storage.harness.testbed.cluster.StepFailed if a change does not complete
    */
   void outAndIn() {
     for (int from : List.of(FEW, MANY)) {

@@ -17,15 +17,15 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
-import sys.storage.harness.lab.cluster.Cluster;
-import sys.storage.harness.lab.cluster.Members;
-import sys.storage.harness.lab.cluster.Sideline;
-import sys.storage.harness.lab.cluster.StepFailed;
-import sys.storage.harness.lab.fault.Network;
-import sys.storage.harness.lab.history.HistoryRecorder;
-import sys.storage.harness.lab.laboratory.Laboratory;
-import sys.storage.harness.lab.terminal.Terminal;
 import sys.storage.harness.patience.Patience;
+import sys.storage.harness.testbed.cluster.Cluster;
+import sys.storage.harness.testbed.cluster.Members;
+import sys.storage.harness.testbed.cluster.Sideline;
+import sys.storage.harness.testbed.cluster.StepFailed;
+import sys.storage.harness.testbed.fault.Network;
+import sys.storage.harness.testbed.history.HistoryRecorder;
+import sys.storage.harness.testbed.laboratory.Laboratory;
+import sys.storage.harness.testbed.terminal.Terminal;
 
 /**
  * A short part of the soak test, for a caller that brings its own load. It scales a cluster 3 -> 5

@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
-import sys.storage.harness.lab.load.LoadOptions;
-import sys.storage.harness.lab.load.Mix;
+import sys.storage.harness.testbed.load.LoadOptions;
+import sys.storage.harness.testbed.load.Mix;
 
 /**
  * The options of a soak run.

@@ -13,19 +13,19 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import sys.storage.harness.lab.check.Judgement;
-import sys.storage.harness.lab.figures.Pauses;
-import sys.storage.harness.lab.history.Operation;
-import sys.storage.harness.lab.terminal.Ink;
-import sys.storage.harness.lab.terminal.Table;
-import sys.storage.harness.lab.terminal.Table.Cell;
-import sys.storage.harness.lab.terminal.Terminal;
 import sys.storage.harness.linearizability.command.Story;
 import sys.storage.harness.linearizability.format.JsonLines;
 import sys.storage.harness.linearizability.model.KeyValue;
 import sys.storage.harness.linearizability.model.KeyValue.Input;
 import sys.storage.harness.linearizability.model.KeyValue.Output;
 import sys.storage.harness.linearizability.verdict.Verdict;
+import sys.storage.harness.testbed.check.Judgement;
+import sys.storage.harness.testbed.figures.Pauses;
+import sys.storage.harness.testbed.history.Operation;
+import sys.storage.harness.testbed.terminal.Ink;
+import sys.storage.harness.testbed.terminal.Table;
+import sys.storage.harness.testbed.terminal.Table.Cell;
+import sys.storage.harness.testbed.terminal.Terminal;
 
 /** Checks the history of a run, and prints the result. */
 public final class SoakReport {
@@ -58,7 +58,7 @@ public final class SoakReport {
     boolean clean = judgement.clean();
     Stream.of(result.convergence(), result.watches())
         .flatMap(Optional::stream)
-        .filter(sys.storage.harness.lab.check.Verdict::passed)
+        .filter(sys.storage.harness.testbed.check.Verdict::passed)
         .forEach(verdict -> good(verdict.check() + ": " + verdict.finding()));
     List<String> shortcomings = result.shortcomings();
     shortcomings.stream().limit(SHOWN).forEach(this::bad);

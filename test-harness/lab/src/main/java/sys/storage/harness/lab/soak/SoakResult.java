@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import sys.storage.harness.lab.check.Verdict;
-import sys.storage.harness.lab.figures.Window;
-import sys.storage.harness.lab.history.Operation;
+import sys.storage.harness.testbed.check.Verdict;
+import sys.storage.harness.testbed.figures.Window;
+import sys.storage.harness.testbed.history.Operation;
 
 /**
  * The result of a run, before its history is checked.

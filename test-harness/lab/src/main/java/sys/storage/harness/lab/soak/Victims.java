@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import sys.storage.harness.lab.cluster.MemberView;
-import sys.storage.harness.lab.cluster.Members;
-import sys.storage.harness.lab.fault.FaultFailed;
+import sys.storage.harness.testbed.cluster.MemberView;
+import sys.storage.harness.testbed.cluster.Members;
+import sys.storage.harness.testbed.fault.FaultFailed;
 
 /** Chooses the targets of a fault among the members that currently respond. */
 final class Victims {

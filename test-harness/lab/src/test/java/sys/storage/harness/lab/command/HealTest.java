@@ -14,8 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import sys.storage.harness.lab.cluster.Cluster;
 import sys.storage.harness.lab.command.LabProcess.Said;
+import sys.storage.harness.testbed.cluster.Cluster;
 
 /** {@code bin/lab heal} on a running cluster. */
 @Tag("slow")

@@ -24,7 +24,7 @@ import sys.storage.harness.patience.Eventually;
 /** Ends in the middle: by Ctrl-C, by SIGTERM, and by kill -9 of whatever part. */
 final class InterruptionTest {
 
-  private static final String NODE = "sys.storage.raft.node.Main";
+  private static final String NODE = "sys.storage.raft.server.Main";
 
   private final Path directory;
   private final Path home;

@@ -10,13 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import sys.storage.harness.lab.check.Verdict;
-import sys.storage.harness.lab.figures.Figure;
-import sys.storage.harness.lab.figures.Window;
-import sys.storage.harness.lab.history.Operation;
-import sys.storage.harness.lab.history.Operations;
-import sys.storage.harness.lab.terminal.Terminal;
 import sys.storage.harness.patience.ProcessorUse;
+import sys.storage.harness.testbed.check.Verdict;
+import sys.storage.harness.testbed.figures.Figure;
+import sys.storage.harness.testbed.figures.Window;
+import sys.storage.harness.testbed.history.Operation;
+import sys.storage.harness.testbed.history.Operations;
+import sys.storage.harness.testbed.terminal.Terminal;
 
 class DemoResultTest {
 

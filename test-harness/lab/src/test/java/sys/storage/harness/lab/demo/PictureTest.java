@@ -10,7 +10,7 @@ import java.util.Optional;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
-import sys.storage.harness.lab.figures.Window;
+import sys.storage.harness.testbed.figures.Window;
 
 class PictureTest {
 

@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.net.URI;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import sys.storage.harness.lab.cluster.NodeReach;
-import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.harness.testbed.cluster.NodeReach;
+import sys.storage.harness.testbed.laboratory.Laboratory;
 
 /**
  * The clusters of one test. They are deleted when it is over; after a failure, when what there is

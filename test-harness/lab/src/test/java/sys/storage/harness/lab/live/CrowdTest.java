@@ -10,7 +10,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import sys.storage.harness.lab.cluster.MemberView;
+import sys.storage.harness.testbed.cluster.MemberView;
 
 /**
  * More clients than one would want, at members with the default settings, one of which is killed in

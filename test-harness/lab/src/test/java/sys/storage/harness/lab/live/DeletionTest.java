@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import sys.storage.harness.lab.cluster.MemberView;
-import sys.storage.harness.lab.laboratory.Laboratory;
-import sys.storage.harness.lab.laboratory.Laboratory.Ground;
+import sys.storage.harness.testbed.cluster.MemberView;
+import sys.storage.harness.testbed.laboratory.Laboratory;
+import sys.storage.harness.testbed.laboratory.Laboratory.Ground;
 import sys.storage.raftcluster.api.RaftCluster;
 
 @Tag("cluster")

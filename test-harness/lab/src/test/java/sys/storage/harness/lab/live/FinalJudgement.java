@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.TreeMap;
-import sys.storage.harness.lab.check.AcknowledgedWrites;
-import sys.storage.harness.lab.check.Convergence;
-import sys.storage.harness.lab.check.FinalState;
-import sys.storage.harness.lab.check.RealTimeOrder;
-import sys.storage.harness.lab.check.Verdict;
-import sys.storage.harness.lab.cluster.MemberView;
-import sys.storage.harness.lab.cluster.Members;
-import sys.storage.harness.lab.history.HistoryRecorder;
-import sys.storage.harness.lab.load.StateReader;
+import sys.storage.harness.testbed.check.AcknowledgedWrites;
+import sys.storage.harness.testbed.check.Convergence;
+import sys.storage.harness.testbed.check.FinalState;
+import sys.storage.harness.testbed.check.RealTimeOrder;
+import sys.storage.harness.testbed.check.Verdict;
+import sys.storage.harness.testbed.cluster.MemberView;
+import sys.storage.harness.testbed.cluster.Members;
+import sys.storage.harness.testbed.history.HistoryRecorder;
+import sys.storage.harness.testbed.load.StateReader;
 
 /** What became of the writes of a test, by its history and by what each member holds. */
 record FinalJudgement(List<Verdict> verdicts) {

@@ -4,11 +4,11 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.URI;
 import java.util.List;
 import java.util.Set;
-import sys.storage.harness.lab.cluster.Await;
-import sys.storage.harness.lab.cluster.Members;
-import sys.storage.harness.lab.history.HistoryRecorder;
-import sys.storage.harness.lab.load.Load;
-import sys.storage.harness.lab.load.LoadOptions;
+import sys.storage.harness.testbed.cluster.Await;
+import sys.storage.harness.testbed.cluster.Members;
+import sys.storage.harness.testbed.history.HistoryRecorder;
+import sys.storage.harness.testbed.load.Load;
+import sys.storage.harness.testbed.load.LoadOptions;
 
 /** A load that learns where the members are while pods come, go and get other addresses. */
 final class FollowingLoad implements AutoCloseable {

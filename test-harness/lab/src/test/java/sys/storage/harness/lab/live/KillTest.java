@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import sys.storage.harness.lab.cluster.MemberView;
+import sys.storage.harness.testbed.cluster.MemberView;
 
 @Tag("cluster")
 @Tag("slow")

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.harness.testbed.laboratory.Laboratory;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 
 /** The kubectl plugin, on a cluster with TLS, client certificates, a login and an archive. */

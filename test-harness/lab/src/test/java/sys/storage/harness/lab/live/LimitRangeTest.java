@@ -15,7 +15,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.harness.testbed.laboratory.Laboratory;
 
 /** A member whose memory limit comes from its namespace, and not from the spec. */
 @Tag("real")

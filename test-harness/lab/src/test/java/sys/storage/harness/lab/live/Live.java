@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A class of tests that may ask for the {@link sys.storage.harness.lab.laboratory.Laboratory} of
- * the test run, and for {@link Clusters} of their own in it.
+ * A class of tests that may ask for the {@link sys.storage.harness.testbed.laboratory.Laboratory}
+ * of the test run, and for {@link Clusters} of their own in it.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -12,8 +12,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import sys.storage.harness.lab.figures.Figure;
-import sys.storage.harness.lab.figures.Window;
+import sys.storage.harness.testbed.figures.Figure;
+import sys.storage.harness.testbed.figures.Window;
 
 /**
  * What the operator is for, on a real cluster and under 200 writes in a second: create, scale, lose

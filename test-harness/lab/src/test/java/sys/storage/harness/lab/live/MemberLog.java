@@ -11,9 +11,9 @@ import sys.storage.raft.core.configuration.ConfigurationEntry;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.HardState;
-import sys.storage.raft.node.disk.LocalDisk;
-import sys.storage.raft.node.log.LogChange;
-import sys.storage.raft.node.log.LogTail;
+import sys.storage.raft.disk.LocalDisk;
+import sys.storage.raft.engine.storage.log.LogChange;
+import sys.storage.raft.engine.storage.log.LogTail;
 
 /** What a member itself wrote down of votes and configurations, read from its disk. */
 final class MemberLog {

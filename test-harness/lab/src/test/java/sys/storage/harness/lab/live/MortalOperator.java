@@ -26,9 +26,9 @@ import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.admin.StandbyApi;
 import sys.storage.raftcluster.operator.OperatorOptions;
 import sys.storage.raftcluster.operator.RaftOperator;
-import sys.storage.raftcluster.operator.clients.HttpAdminClients;
-import sys.storage.raftcluster.operator.clients.KubeClients;
-import sys.storage.raftcluster.operator.observe.AdminClients;
+import sys.storage.raftcluster.operator.pass.observe.AdminClients;
+import sys.storage.raftcluster.operator.process.clients.HttpAdminClients;
+import sys.storage.raftcluster.operator.process.clients.KubeClients;
 
 /**
  * The whole operator, in this JVM, with a weak point at each of its admin calls and of its writes

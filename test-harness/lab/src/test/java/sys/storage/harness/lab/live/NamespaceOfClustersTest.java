@@ -1,8 +1,8 @@
 package sys.storage.harness.lab.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static sys.storage.harness.lab.figures.Figure.Bound.AT_MOST;
 import static sys.storage.harness.patience.Eventually.await;
+import static sys.storage.harness.testbed.figures.Figure.Bound.AT_MOST;
 
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -13,9 +13,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import sys.storage.harness.lab.cluster.Cluster;
-import sys.storage.harness.lab.figures.Figure;
-import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.harness.testbed.cluster.Cluster;
+import sys.storage.harness.testbed.figures.Figure;
+import sys.storage.harness.testbed.laboratory.Laboratory;
 import sys.storage.raftcluster.api.RaftCluster;
 
 /**

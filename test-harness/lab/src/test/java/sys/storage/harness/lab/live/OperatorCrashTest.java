@@ -27,8 +27,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import sys.storage.harness.lab.laboratory.Laboratory;
 import sys.storage.harness.lab.live.MemberLog.Appended;
+import sys.storage.harness.testbed.laboratory.Laboratory;
 import sys.storage.raftcluster.api.Annotations;
 
 /**

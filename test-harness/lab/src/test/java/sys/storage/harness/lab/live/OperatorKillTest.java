@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import sys.storage.harness.lab.cluster.Members;
 import sys.storage.harness.lab.demo.JointMoment;
-import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.harness.testbed.cluster.Members;
+import sys.storage.harness.testbed.laboratory.Laboratory;
 import sys.storage.raftcluster.api.JointState;
 import sys.storage.raftcluster.api.ReconfigStep;
 

@@ -8,9 +8,9 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import sys.storage.harness.lab.cluster.MemberView;
-import sys.storage.harness.lab.laboratory.Laboratory;
 import sys.storage.harness.lab.live.MemberLog.Appended;
+import sys.storage.harness.testbed.cluster.MemberView;
+import sys.storage.harness.testbed.laboratory.Laboratory;
 import sys.storage.raftcluster.api.ReconfigStep;
 
 /** The operator is cut off, from the API server or from a member. Pods go on as before. */

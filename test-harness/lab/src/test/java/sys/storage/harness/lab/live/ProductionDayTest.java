@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import sys.storage.harness.lab.figures.Window;
-import sys.storage.harness.lab.laboratory.Laboratory;
-import sys.storage.harness.lab.load.LoadOptions;
-import sys.storage.harness.lab.load.Mix;
+import sys.storage.harness.testbed.figures.Window;
+import sys.storage.harness.testbed.laboratory.Laboratory;
+import sys.storage.harness.testbed.load.LoadOptions;
+import sys.storage.harness.testbed.load.Mix;
 import sys.storage.raftcluster.api.MemberStatus;
 
 /** The production example scales, loses every Kubernetes node and then a zone, without a person. */

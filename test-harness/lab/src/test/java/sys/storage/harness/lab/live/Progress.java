@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestWatcher;
-import sys.storage.harness.lab.figures.Figure;
+import sys.storage.harness.testbed.figures.Figure;
 
 /** On a real cluster: a line for each test as it ends, and for each figure that one measures. */
 final class Progress implements TestWatcher, BeforeTestExecutionCallback {

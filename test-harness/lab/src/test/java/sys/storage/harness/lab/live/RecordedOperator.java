@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.util.Set;
 import sys.storage.raftcluster.operator.OperatorOptions;
 import sys.storage.raftcluster.operator.RaftOperator;
-import sys.storage.raftcluster.operator.clients.HttpAdminClients;
-import sys.storage.raftcluster.operator.clients.KubeClients;
+import sys.storage.raftcluster.operator.process.clients.HttpAdminClients;
+import sys.storage.raftcluster.operator.process.clients.KubeClients;
 
 /**
  * The operator as a process of its own, because one that loses its Lease ends its JVM. It acts on

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.harness.testbed.laboratory.Laboratory;
 
 /** {@code make bug1 CLUSTER=current} and its sisters, as a user calls them. */
 @Tag("real")

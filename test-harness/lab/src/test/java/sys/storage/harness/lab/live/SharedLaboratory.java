@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
-import sys.storage.harness.lab.laboratory.LabHome;
-import sys.storage.harness.lab.laboratory.Laboratory;
-import sys.storage.harness.lab.laboratory.Laboratory.Ground;
+import sys.storage.harness.testbed.laboratory.LabHome;
+import sys.storage.harness.testbed.laboratory.Laboratory;
+import sys.storage.harness.testbed.laboratory.Laboratory.Ground;
 
 /**
  * Gives tests the one laboratory of the test run, which ends with the run: the embedded control

@@ -3,7 +3,7 @@ package sys.storage.harness.lab.live;
 import io.fabric8.kubernetes.client.Watch;
 import java.util.ArrayList;
 import java.util.List;
-import sys.storage.harness.lab.cluster.Cluster;
+import sys.storage.harness.testbed.cluster.Cluster;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.ReconfigStep;
 

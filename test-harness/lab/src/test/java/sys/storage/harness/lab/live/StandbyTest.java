@@ -8,8 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import sys.storage.harness.lab.laboratory.Laboratory;
 import sys.storage.harness.lab.live.MemberLog.Appended;
+import sys.storage.harness.testbed.laboratory.Laboratory;
 import sys.storage.raftcluster.api.ReconfigStep;
 
 /**

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import sys.storage.harness.lab.laboratory.Laboratory;
 import sys.storage.harness.patience.Eventually;
+import sys.storage.harness.testbed.laboratory.Laboratory;
 
 @Tag("cluster")
 @Tag("slow")

@@ -30,12 +30,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import sys.storage.harness.lab.authority.UserAuthority;
-import sys.storage.harness.lab.cluster.NodeReach;
-import sys.storage.harness.lab.figures.Figure;
-import sys.storage.harness.lab.figures.Window;
-import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.harness.lab.members.authority.UserAuthority;
 import sys.storage.harness.patience.SpeedLimits;
+import sys.storage.harness.testbed.cluster.NodeReach;
+import sys.storage.harness.testbed.figures.Figure;
+import sys.storage.harness.testbed.figures.Window;
+import sys.storage.harness.testbed.laboratory.Laboratory;
 import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 

@@ -25,13 +25,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.parallel.Isolated;
-import sys.storage.harness.lab.cluster.MemberView;
-import sys.storage.harness.lab.laboratory.Laboratory;
-import sys.storage.harness.lab.laboratory.Programs;
-import sys.storage.harness.lab.load.StateReader;
+import sys.storage.harness.testbed.cluster.MemberView;
+import sys.storage.harness.testbed.laboratory.Laboratory;
+import sys.storage.harness.testbed.laboratory.Programs;
+import sys.storage.harness.testbed.load.StateReader;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.ReconfigStep;
-import sys.storage.raftcluster.operator.plan.Action;
+import sys.storage.raftcluster.operator.pass.plan.Action;
 
 /** A cluster that an earlier release has made goes on under this one: {@code make test-upgrade}. */
 @Live

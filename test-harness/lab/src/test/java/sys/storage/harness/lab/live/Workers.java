@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.harness.testbed.laboratory.Laboratory;
 
 /** The Kubernetes nodes that run pods: four in three zones. Tests are skipped on other clusters. */
 final class Workers {

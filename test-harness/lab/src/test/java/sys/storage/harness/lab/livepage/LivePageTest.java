@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.WebElement;
-import sys.storage.harness.lab.page.Browser;
+import sys.storage.harness.lab.members.page.Browser;
 import sys.storage.harness.patience.Eventually;
 
 /** The tour, as somebody takes it who opens the page. */

@@ -12,10 +12,10 @@ import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import sys.storage.harness.lab.laboratory.LabHome;
-import sys.storage.harness.lab.laboratory.LocalMembers;
-import sys.storage.harness.lab.page.Browser;
+import sys.storage.harness.lab.members.page.Browser;
 import sys.storage.harness.patience.Eventually;
+import sys.storage.harness.testbed.laboratory.LabHome;
+import sys.storage.harness.testbed.laboratory.LocalMembers;
 
 /** The page that each member of a real cluster answers with. */
 class MemberPageTest {

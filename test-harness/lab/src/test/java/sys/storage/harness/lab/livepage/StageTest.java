@@ -15,10 +15,10 @@ import sys.storage.harness.lab.livepage.Stage.Cluster;
 import sys.storage.harness.lab.livepage.Stage.Played;
 import sys.storage.harness.simulation.script.Parser;
 import sys.storage.harness.simulation.script.play.Player;
-import sys.storage.raft.node.display.ClusterDisplayFrame.Claim;
-import sys.storage.raft.node.display.ClusterDisplayFrame.Majority;
-import sys.storage.raft.node.display.ClusterDisplayFrame.Member;
-import sys.storage.raft.node.display.ClusterDisplayFrame.Part;
+import sys.storage.raft.engine.admin.display.ClusterDisplayFrame.Claim;
+import sys.storage.raft.engine.admin.display.ClusterDisplayFrame.Majority;
+import sys.storage.raft.engine.admin.display.ClusterDisplayFrame.Member;
+import sys.storage.raft.engine.admin.display.ClusterDisplayFrame.Part;
 
 /** What becomes of clicks. */
 class StageTest {

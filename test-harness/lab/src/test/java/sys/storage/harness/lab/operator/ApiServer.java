@@ -17,12 +17,12 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import sys.storage.harness.kubernetes.LocalKubernetes;
 import sys.storage.harness.kubernetes.kubelet.ImageCatalog;
-import sys.storage.harness.lab.laboratory.NodeImages;
-import sys.storage.harness.lab.laboratory.Programs;
-import sys.storage.harness.lab.laboratory.ResourceDefinition;
 import sys.storage.harness.patience.Eventually;
+import sys.storage.harness.testbed.laboratory.NodeImages;
+import sys.storage.harness.testbed.laboratory.Programs;
+import sys.storage.harness.testbed.laboratory.ResourceDefinition;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.clients.KubeClients;
+import sys.storage.raftcluster.operator.process.clients.KubeClients;
 
 /** A Kubernetes API under test, with the RaftCluster resource installed. */
 record ApiServer(String name, KubernetesClient client) {

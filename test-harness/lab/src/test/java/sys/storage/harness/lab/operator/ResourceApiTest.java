@@ -15,7 +15,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import sys.storage.harness.lab.cluster.Cluster;
+import sys.storage.harness.testbed.cluster.Cluster;
 
 /** What the API server accepts as a RaftCluster, and the sentences with which it refuses others. */
 final class ResourceApiTest {

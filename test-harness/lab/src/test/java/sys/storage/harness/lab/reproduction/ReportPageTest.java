@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.openqa.selenium.WebElement;
-import sys.storage.harness.lab.page.Browser;
+import sys.storage.harness.lab.members.page.Browser;
 
 /** The report in a real browser. */
 @Tag("long")

@@ -18,10 +18,10 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import sys.storage.harness.lab.check.Judgement;
 import sys.storage.harness.linearizability.model.KeyValue.Input;
 import sys.storage.harness.linearizability.model.KeyValue.Output;
 import sys.storage.harness.linearizability.verdict.Verdict;
+import sys.storage.harness.testbed.check.Judgement;
 
 /**
  * Each schedule shows what it claims, its control nothing, and nothing is claimed without cause.

@@ -12,17 +12,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import sys.storage.harness.simulation.node.Machine;
-import sys.storage.harness.simulation.node.Write;
 import sys.storage.harness.simulation.script.Parser;
 import sys.storage.harness.simulation.script.play.Audience;
 import sys.storage.harness.simulation.script.play.Player;
 import sys.storage.harness.simulation.script.play.World;
-import sys.storage.harness.simulation.timeline.Timeline;
+import sys.storage.harness.simulation.world.node.Machine;
+import sys.storage.harness.simulation.world.node.Write;
+import sys.storage.harness.simulation.world.timeline.Timeline;
 import sys.storage.raft.core.Reply.ReadReady;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
-import sys.storage.raft.node.member.ProposalResult;
+import sys.storage.raft.engine.member.ProposalResult;
 
 /** A scene on the simulator, which runs the real members and the real operator in virtual time. */
 final class SimulatedScene implements Scene, AutoCloseable {

@@ -14,15 +14,15 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import sys.storage.harness.lab.cluster.StepFailed;
+import sys.storage.harness.testbed.cluster.StepFailed;
 import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.engine.admin.export.LogAnswer;
+import sys.storage.raft.engine.admin.export.LogMark;
+import sys.storage.raft.engine.admin.export.LogPage;
+import sys.storage.raft.engine.state.command.EtcdCommand;
 import sys.storage.raft.etcd.api.LeaseGrantRequest;
 import sys.storage.raft.etcd.api.LimitedGrantRequest;
 import sys.storage.raft.etcd.api.PutRequest;
-import sys.storage.raft.node.export.LogAnswer;
-import sys.storage.raft.node.export.LogMark;
-import sys.storage.raft.node.export.LogPage;
-import sys.storage.raft.node.state.command.EtcdCommand;
 
 class CommittedLogTest {
 

@@ -10,12 +10,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import sys.storage.harness.lab.cluster.Await;
-import sys.storage.harness.lab.cluster.Cluster;
-import sys.storage.harness.lab.cluster.DirectReach;
-import sys.storage.harness.lab.cluster.NodeReach;
-import sys.storage.harness.lab.laboratory.LabHome;
-import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.harness.testbed.cluster.Await;
+import sys.storage.harness.testbed.cluster.Cluster;
+import sys.storage.harness.testbed.cluster.DirectReach;
+import sys.storage.harness.testbed.cluster.NodeReach;
+import sys.storage.harness.testbed.laboratory.LabHome;
+import sys.storage.harness.testbed.laboratory.Laboratory;
 
 /** Runs the fault without etcd's traffic and model, which need Go. */
 @Tag("slow")

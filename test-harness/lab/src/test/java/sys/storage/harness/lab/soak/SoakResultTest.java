@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import sys.storage.harness.lab.check.Verdict;
-import sys.storage.harness.lab.history.Operation;
-import sys.storage.harness.lab.history.Operations;
 import sys.storage.harness.linearizability.history.Outcome;
 import sys.storage.harness.linearizability.model.KeyValue.Input;
+import sys.storage.harness.testbed.check.Verdict;
+import sys.storage.harness.testbed.history.Operation;
+import sys.storage.harness.testbed.history.Operations;
 
 class SoakResultTest {
 

@@ -6,19 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import sys.storage.harness.kubernetes.api.resource.ResourceType;
+import sys.storage.harness.kubernetes.api.resource.ResourceTypes;
+import sys.storage.harness.kubernetes.api.schema.Defaults;
+import sys.storage.harness.kubernetes.api.schema.UnknownFields;
+import sys.storage.harness.kubernetes.api.store.ObjectKey;
+import sys.storage.harness.kubernetes.api.store.ObjectStore;
+import sys.storage.harness.kubernetes.api.validation.Definitions;
+import sys.storage.harness.kubernetes.api.validation.FieldError;
+import sys.storage.harness.kubernetes.api.validation.KindRules;
+import sys.storage.harness.kubernetes.api.validation.Names;
+import sys.storage.harness.kubernetes.api.validation.Validator;
 import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.harness.kubernetes.json.Meta;
-import sys.storage.harness.kubernetes.resource.ResourceType;
-import sys.storage.harness.kubernetes.resource.ResourceTypes;
-import sys.storage.harness.kubernetes.schema.Defaults;
-import sys.storage.harness.kubernetes.schema.UnknownFields;
-import sys.storage.harness.kubernetes.store.ObjectKey;
-import sys.storage.harness.kubernetes.store.ObjectStore;
-import sys.storage.harness.kubernetes.validation.Definitions;
-import sys.storage.harness.kubernetes.validation.FieldError;
-import sys.storage.harness.kubernetes.validation.KindRules;
-import sys.storage.harness.kubernetes.validation.Names;
-import sys.storage.harness.kubernetes.validation.Validator;
 
 /** What happens to a document between the request and the store. */
 final class Admission {

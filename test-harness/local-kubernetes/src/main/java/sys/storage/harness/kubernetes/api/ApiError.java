@@ -3,10 +3,10 @@ package sys.storage.harness.kubernetes.api;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import sys.storage.harness.kubernetes.apply.FieldConflict;
+import sys.storage.harness.kubernetes.api.apply.FieldConflict;
+import sys.storage.harness.kubernetes.api.resource.ResourceType;
+import sys.storage.harness.kubernetes.api.validation.FieldError;
 import sys.storage.harness.kubernetes.json.Json;
-import sys.storage.harness.kubernetes.resource.ResourceType;
-import sys.storage.harness.kubernetes.validation.FieldError;
 
 /** A refusal, as a {@code Status} document in the words of the real API server. */
 public final class ApiError extends RuntimeException {

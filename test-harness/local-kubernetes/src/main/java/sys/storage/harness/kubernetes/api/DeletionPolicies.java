@@ -3,12 +3,12 @@ package sys.storage.harness.kubernetes.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
+import sys.storage.harness.kubernetes.api.resource.ResourceType;
+import sys.storage.harness.kubernetes.api.resource.ResourceTypes;
+import sys.storage.harness.kubernetes.api.schema.DeletionRule;
+import sys.storage.harness.kubernetes.api.store.ObjectStore;
 import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.harness.kubernetes.json.Meta;
-import sys.storage.harness.kubernetes.resource.ResourceType;
-import sys.storage.harness.kubernetes.resource.ResourceTypes;
-import sys.storage.harness.kubernetes.schema.DeletionRule;
-import sys.storage.harness.kubernetes.store.ObjectStore;
 
 /** ValidatingAdmissionPolicies that are bound, as far as they forbid to delete named objects. */
 final class DeletionPolicies {

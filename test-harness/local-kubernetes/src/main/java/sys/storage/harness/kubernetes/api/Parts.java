@@ -3,8 +3,8 @@ package sys.storage.harness.kubernetes.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import sys.storage.harness.kubernetes.api.resource.ResourceType;
 import sys.storage.harness.kubernetes.json.Json;
-import sys.storage.harness.kubernetes.resource.ResourceType;
 
 /** What of an object a write may touch, and what belongs to the server. */
 final class Parts {

@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import sys.storage.harness.kubernetes.apply.FieldConflict;
-import sys.storage.harness.kubernetes.apply.FieldOwnership;
-import sys.storage.harness.kubernetes.apply.JsonMergePatch;
-import sys.storage.harness.kubernetes.apply.JsonPatch;
-import sys.storage.harness.kubernetes.apply.PatchFailed;
-import sys.storage.harness.kubernetes.apply.StrategicMergePatch;
+import sys.storage.harness.kubernetes.api.apply.FieldConflict;
+import sys.storage.harness.kubernetes.api.apply.FieldOwnership;
+import sys.storage.harness.kubernetes.api.apply.JsonMergePatch;
+import sys.storage.harness.kubernetes.api.apply.JsonPatch;
+import sys.storage.harness.kubernetes.api.apply.PatchFailed;
+import sys.storage.harness.kubernetes.api.apply.StrategicMergePatch;
+import sys.storage.harness.kubernetes.api.resource.ResourceType;
+import sys.storage.harness.kubernetes.api.resource.ResourceTypes;
+import sys.storage.harness.kubernetes.api.store.ObjectKey;
+import sys.storage.harness.kubernetes.api.store.ObjectStore;
 import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.harness.kubernetes.json.Meta;
-import sys.storage.harness.kubernetes.resource.ResourceType;
-import sys.storage.harness.kubernetes.resource.ResourceTypes;
-import sys.storage.harness.kubernetes.store.ObjectKey;
-import sys.storage.harness.kubernetes.store.ObjectStore;
 
 /**
  * The verbs on resources. Every write is one transaction on the store: read the live document, make

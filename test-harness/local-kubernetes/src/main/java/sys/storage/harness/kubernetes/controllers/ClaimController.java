@@ -15,12 +15,12 @@ import sys.storage.harness.kubernetes.api.EventRecorder;
 import sys.storage.harness.kubernetes.api.ResourceApi;
 import sys.storage.harness.kubernetes.api.ResourceApi.Part;
 import sys.storage.harness.kubernetes.api.WriteOptions;
+import sys.storage.harness.kubernetes.api.resource.ResourceType;
+import sys.storage.harness.kubernetes.api.store.Change;
+import sys.storage.harness.kubernetes.api.store.ObjectKey;
 import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.harness.kubernetes.json.Meta;
 import sys.storage.harness.kubernetes.machine.FileTree;
-import sys.storage.harness.kubernetes.resource.ResourceType;
-import sys.storage.harness.kubernetes.store.Change;
-import sys.storage.harness.kubernetes.store.ObjectKey;
 
 /**
  * Binds each claim to a directory, protects it while a pod uses it, and deletes the directory with

@@ -10,10 +10,10 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.harness.kubernetes.api.ApiError;
-import sys.storage.harness.kubernetes.store.Change;
-import sys.storage.harness.kubernetes.store.ObjectKey;
-import sys.storage.harness.kubernetes.store.ObjectStore;
-import sys.storage.harness.kubernetes.store.Subscription;
+import sys.storage.harness.kubernetes.api.store.Change;
+import sys.storage.harness.kubernetes.api.store.ObjectKey;
+import sys.storage.harness.kubernetes.api.store.ObjectStore;
+import sys.storage.harness.kubernetes.api.store.Subscription;
 
 /** Runs one controller on a thread of its own, fed by the changes of the store. */
 public final class ControlLoop implements AutoCloseable {

@@ -3,8 +3,8 @@ package sys.storage.harness.kubernetes.controllers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
-import sys.storage.harness.kubernetes.store.Change;
-import sys.storage.harness.kubernetes.store.ObjectKey;
+import sys.storage.harness.kubernetes.api.store.Change;
+import sys.storage.harness.kubernetes.api.store.ObjectKey;
 
 /** Brings one object at a time from what is to what is wanted. Called by one thread only. */
 public interface Controller {

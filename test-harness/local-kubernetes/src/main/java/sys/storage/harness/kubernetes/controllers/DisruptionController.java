@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 import sys.storage.harness.kubernetes.api.ResourceApi;
 import sys.storage.harness.kubernetes.api.ResourceApi.Part;
 import sys.storage.harness.kubernetes.api.WriteOptions;
+import sys.storage.harness.kubernetes.api.resource.ResourceType;
+import sys.storage.harness.kubernetes.api.store.Change;
+import sys.storage.harness.kubernetes.api.store.ObjectKey;
 import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.harness.kubernetes.json.LabelSelector;
 import sys.storage.harness.kubernetes.json.Meta;
-import sys.storage.harness.kubernetes.resource.ResourceType;
-import sys.storage.harness.kubernetes.store.Change;
-import sys.storage.harness.kubernetes.store.ObjectKey;
 
 /** Counts for each PodDisruptionBudget how many of its pods may be evicted now. */
 public final class DisruptionController implements Controller {

@@ -8,9 +8,9 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import sys.storage.harness.kubernetes.api.DeleteOptions;
 import sys.storage.harness.kubernetes.api.ResourceApi;
+import sys.storage.harness.kubernetes.api.store.Change;
+import sys.storage.harness.kubernetes.api.store.ObjectKey;
 import sys.storage.harness.kubernetes.json.Meta;
-import sys.storage.harness.kubernetes.store.Change;
-import sys.storage.harness.kubernetes.store.ObjectKey;
 
 /**
  * Forgets events an hour after they were written last, as the real API server does. The hour is

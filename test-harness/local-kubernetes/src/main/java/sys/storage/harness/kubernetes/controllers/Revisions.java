@@ -9,9 +9,9 @@ import java.util.zip.CRC32;
 import sys.storage.harness.kubernetes.api.DeleteOptions;
 import sys.storage.harness.kubernetes.api.ResourceApi;
 import sys.storage.harness.kubernetes.api.WriteOptions;
+import sys.storage.harness.kubernetes.api.resource.ResourceType;
 import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.harness.kubernetes.json.Meta;
-import sys.storage.harness.kubernetes.resource.ResourceType;
 
 /** The history of a StatefulSet's pod template, kept as ControllerRevisions. */
 final class Revisions {

@@ -10,9 +10,9 @@ import sys.storage.harness.kubernetes.api.EventRecorder;
 import sys.storage.harness.kubernetes.api.ResourceApi;
 import sys.storage.harness.kubernetes.api.ResourceApi.Part;
 import sys.storage.harness.kubernetes.api.WriteOptions;
+import sys.storage.harness.kubernetes.api.resource.ResourceType;
 import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.harness.kubernetes.json.Meta;
-import sys.storage.harness.kubernetes.resource.ResourceType;
 
 /** The claims of a StatefulSet's pods, and what its retention policy says of them. */
 final class StatefulSetClaims {

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sys.storage.harness.kubernetes.api.ResourceApi;
+import sys.storage.harness.kubernetes.api.store.Change;
+import sys.storage.harness.kubernetes.api.store.ObjectKey;
 import sys.storage.harness.kubernetes.controllers.Controller;
 import sys.storage.harness.kubernetes.controllers.PodConditions;
 import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.harness.kubernetes.json.LabelSelector;
 import sys.storage.harness.kubernetes.json.Meta;
 import sys.storage.harness.kubernetes.machine.WholeFile;
-import sys.storage.harness.kubernetes.store.Change;
-import sys.storage.harness.kubernetes.store.ObjectKey;
 
 /**
  * The names of the cluster as a hosts file, for {@code -Djdk.net.hosts.file}: those of services,

@@ -22,12 +22,12 @@ import sys.storage.harness.kubernetes.api.EventRecorder;
 import sys.storage.harness.kubernetes.api.ResourceApi;
 import sys.storage.harness.kubernetes.api.ResourceApi.Part;
 import sys.storage.harness.kubernetes.api.WriteOptions;
+import sys.storage.harness.kubernetes.api.store.Change;
+import sys.storage.harness.kubernetes.api.store.Subscription;
 import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.harness.kubernetes.json.Meta;
 import sys.storage.harness.kubernetes.machine.FileTree;
 import sys.storage.harness.kubernetes.server.PodLogs;
-import sys.storage.harness.kubernetes.store.Change;
-import sys.storage.harness.kubernetes.store.Subscription;
 
 /** The one node of the cluster and its scheduler: takes every pod, runs it, and lets it go. */
 public final class Kubelet implements PodLogs, AutoCloseable {

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import sys.storage.harness.kubernetes.api.ApiError;
+import sys.storage.harness.kubernetes.api.resource.ResourceType;
+import sys.storage.harness.kubernetes.api.resource.ResourceTypes;
 import sys.storage.harness.kubernetes.json.Json;
-import sys.storage.harness.kubernetes.resource.ResourceType;
-import sys.storage.harness.kubernetes.resource.ResourceTypes;
 
 /**
  * Which groups, versions and resources are there: the plain documents, and the aggregated ones that

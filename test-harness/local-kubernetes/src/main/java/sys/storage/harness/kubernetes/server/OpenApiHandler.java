@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 import sys.storage.harness.kubernetes.api.ApiError;
+import sys.storage.harness.kubernetes.api.resource.ModelSchemas;
+import sys.storage.harness.kubernetes.api.resource.ResourceType;
+import sys.storage.harness.kubernetes.api.resource.ResourceTypes;
 import sys.storage.harness.kubernetes.json.Json;
-import sys.storage.harness.kubernetes.resource.ModelSchemas;
-import sys.storage.harness.kubernetes.resource.ResourceType;
-import sys.storage.harness.kubernetes.resource.ResourceTypes;
 
 /**
  * OpenAPI v3, one document for each group and version: what kubectl explain, apply and edit ask

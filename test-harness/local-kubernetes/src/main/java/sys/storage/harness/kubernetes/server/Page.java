@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import sys.storage.harness.kubernetes.api.ApiError;
+import sys.storage.harness.kubernetes.api.store.ObjectKey;
+import sys.storage.harness.kubernetes.api.store.ObjectStore;
 import sys.storage.harness.kubernetes.json.Meta;
-import sys.storage.harness.kubernetes.store.ObjectKey;
-import sys.storage.harness.kubernetes.store.ObjectStore;
 
 /**
  * A part of a list. Unlike a real API server's, a later page shows objects as they are now. It has

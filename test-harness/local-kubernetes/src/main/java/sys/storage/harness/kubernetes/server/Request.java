@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import sys.storage.harness.kubernetes.api.ApiError;
-import sys.storage.harness.kubernetes.table.Tables;
+import sys.storage.harness.kubernetes.server.table.Tables;
 
 /**
  * An HTTP request, taken apart.

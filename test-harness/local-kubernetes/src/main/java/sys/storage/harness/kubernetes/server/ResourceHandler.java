@@ -13,13 +13,13 @@ import sys.storage.harness.kubernetes.api.ResourceApi;
 import sys.storage.harness.kubernetes.api.ResourceApi.Part;
 import sys.storage.harness.kubernetes.api.WriteOptions;
 import sys.storage.harness.kubernetes.api.WriteOptions.FieldValidation;
+import sys.storage.harness.kubernetes.api.resource.ResourceType;
+import sys.storage.harness.kubernetes.api.store.ObjectStore;
 import sys.storage.harness.kubernetes.json.FieldSelector;
 import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.harness.kubernetes.json.LabelSelector;
 import sys.storage.harness.kubernetes.json.Meta;
-import sys.storage.harness.kubernetes.resource.ResourceType;
-import sys.storage.harness.kubernetes.store.ObjectStore;
-import sys.storage.harness.kubernetes.table.Tables;
+import sys.storage.harness.kubernetes.server.table.Tables;
 
 /** Requests on resources: from method, path and parameters to the verbs of the API. */
 final class ResourceHandler {

@@ -9,13 +9,13 @@ import sys.storage.harness.kubernetes.api.DeleteOptions;
 import sys.storage.harness.kubernetes.api.ResourceApi;
 import sys.storage.harness.kubernetes.api.ResourceApi.Part;
 import sys.storage.harness.kubernetes.api.WriteOptions;
-import sys.storage.harness.kubernetes.apply.JsonMergePatch;
-import sys.storage.harness.kubernetes.apply.JsonPatch;
-import sys.storage.harness.kubernetes.apply.PatchFailed;
+import sys.storage.harness.kubernetes.api.apply.JsonMergePatch;
+import sys.storage.harness.kubernetes.api.apply.JsonPatch;
+import sys.storage.harness.kubernetes.api.apply.PatchFailed;
+import sys.storage.harness.kubernetes.api.resource.ResourceType;
 import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.harness.kubernetes.json.LabelSelector;
 import sys.storage.harness.kubernetes.json.Meta;
-import sys.storage.harness.kubernetes.resource.ResourceType;
 
 /** Subresources that are documents of their own: scale, eviction, finalize. */
 final class Subresources {

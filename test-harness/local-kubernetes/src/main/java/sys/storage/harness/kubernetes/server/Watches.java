@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import sys.storage.harness.kubernetes.api.ApiError;
+import sys.storage.harness.kubernetes.api.resource.ResourceType;
+import sys.storage.harness.kubernetes.api.store.Change;
+import sys.storage.harness.kubernetes.api.store.HistoryExpired;
+import sys.storage.harness.kubernetes.api.store.ObjectStore;
+import sys.storage.harness.kubernetes.api.store.Subscription;
 import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.harness.kubernetes.json.Meta;
-import sys.storage.harness.kubernetes.resource.ResourceType;
-import sys.storage.harness.kubernetes.store.Change;
-import sys.storage.harness.kubernetes.store.HistoryExpired;
-import sys.storage.harness.kubernetes.store.ObjectStore;
-import sys.storage.harness.kubernetes.store.Subscription;
-import sys.storage.harness.kubernetes.table.Tables;
+import sys.storage.harness.kubernetes.server.table.Tables;
 
 /** Watches: one JSON document per line, until the client leaves or the time is over. */
 final class Watches {

@@ -8,11 +8,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import sys.storage.harness.kubernetes.api.ResourceApi;
 import sys.storage.harness.kubernetes.api.WriteOptions;
+import sys.storage.harness.kubernetes.api.resource.BuiltInTypes;
+import sys.storage.harness.kubernetes.api.resource.ResourceTypes;
+import sys.storage.harness.kubernetes.api.store.ObjectKey;
+import sys.storage.harness.kubernetes.api.store.ObjectStore;
 import sys.storage.harness.kubernetes.json.Json;
-import sys.storage.harness.kubernetes.resource.BuiltInTypes;
-import sys.storage.harness.kubernetes.resource.ResourceTypes;
-import sys.storage.harness.kubernetes.store.ObjectKey;
-import sys.storage.harness.kubernetes.store.ObjectStore;
 
 class EventExpiryTest {
   private static final ObjectKey EVENT = new ObjectKey("events", "default", "told");

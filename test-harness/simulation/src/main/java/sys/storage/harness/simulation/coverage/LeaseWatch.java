@@ -2,7 +2,7 @@ package sys.storage.harness.simulation.coverage;
 
 import java.util.HashSet;
 import java.util.Set;
-import sys.storage.harness.simulation.node.LeaseCommand;
+import sys.storage.harness.simulation.world.node.LeaseCommand;
 
 /** Counts rare events in the lives of client leases. */
 final class LeaseWatch {

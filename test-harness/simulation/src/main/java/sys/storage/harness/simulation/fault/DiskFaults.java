@@ -3,14 +3,14 @@ package sys.storage.harness.simulation.fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.harness.simulation.fault.StepTrap.Moment;
-import sys.storage.harness.simulation.node.SimulatedMember;
-import sys.storage.harness.simulation.node.Survival;
 import sys.storage.harness.simulation.script.MachineStep;
 import sys.storage.harness.simulation.script.MachineStep.DiskState;
 import sys.storage.harness.simulation.script.NetworkStep;
 import sys.storage.harness.simulation.script.Step;
+import sys.storage.harness.simulation.world.choice.Draws;
+import sys.storage.harness.simulation.world.node.SimulatedMember;
+import sys.storage.harness.simulation.world.node.Survival;
 import sys.storage.raft.core.CoreStatus;
 
 /** Faults that make a disk slow, full or failing, or that lose or corrupt its data. */

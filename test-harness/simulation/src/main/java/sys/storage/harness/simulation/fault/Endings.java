@@ -7,9 +7,6 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import sys.storage.harness.simulation.choice.Draws;
-import sys.storage.harness.simulation.cluster.SimulatedCluster;
-import sys.storage.harness.simulation.node.SimulatedMember;
 import sys.storage.harness.simulation.script.AdminStep;
 import sys.storage.harness.simulation.script.ClientStep;
 import sys.storage.harness.simulation.script.FlowStep;
@@ -20,6 +17,9 @@ import sys.storage.harness.simulation.script.MessageStep;
 import sys.storage.harness.simulation.script.NetworkStep;
 import sys.storage.harness.simulation.script.Step;
 import sys.storage.harness.simulation.script.Traffic;
+import sys.storage.harness.simulation.world.choice.Draws;
+import sys.storage.harness.simulation.world.cluster.SimulatedCluster;
+import sys.storage.harness.simulation.world.node.SimulatedMember;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**

@@ -7,9 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
-import sys.storage.harness.simulation.choice.Draws;
-import sys.storage.harness.simulation.cluster.SimulatedCluster;
-import sys.storage.harness.simulation.operator.SimulatedKubernetes;
 import sys.storage.harness.simulation.script.MachineStep;
 import sys.storage.harness.simulation.script.MemberName;
 import sys.storage.harness.simulation.script.MessageKind;
@@ -18,6 +15,9 @@ import sys.storage.harness.simulation.script.NetworkStep;
 import sys.storage.harness.simulation.script.OperatorStep;
 import sys.storage.harness.simulation.script.Step;
 import sys.storage.harness.simulation.script.Traffic;
+import sys.storage.harness.simulation.world.choice.Draws;
+import sys.storage.harness.simulation.world.cluster.SimulatedCluster;
+import sys.storage.harness.simulation.world.operator.SimulatedKubernetes;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**

@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import sys.storage.harness.simulation.network.NetworkOptions;
 import sys.storage.harness.simulation.script.MachineStep;
 import sys.storage.harness.simulation.script.MachineStep.DiskState;
 import sys.storage.harness.simulation.script.MessageStep;
 import sys.storage.harness.simulation.script.NetworkStep;
 import sys.storage.harness.simulation.script.OperatorStep;
 import sys.storage.harness.simulation.script.Step;
+import sys.storage.harness.simulation.world.network.NetworkOptions;
 
 /** Tracks the faults that are still in effect, and produces the steps that end them. */
 final class LastingFaults {

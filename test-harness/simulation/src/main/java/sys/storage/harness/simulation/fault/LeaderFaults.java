@@ -5,9 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.harness.simulation.fault.StepTrap.Moment;
-import sys.storage.harness.simulation.node.SimulatedMember;
 import sys.storage.harness.simulation.script.ClientStep;
 import sys.storage.harness.simulation.script.MachineStep;
 import sys.storage.harness.simulation.script.MessageKind;
@@ -15,6 +13,8 @@ import sys.storage.harness.simulation.script.MessageStep;
 import sys.storage.harness.simulation.script.NetworkStep;
 import sys.storage.harness.simulation.script.Step;
 import sys.storage.harness.simulation.script.Traffic;
+import sys.storage.harness.simulation.world.choice.Draws;
+import sys.storage.harness.simulation.world.node.SimulatedMember;
 import sys.storage.raft.core.configuration.MemberId;
 
 /** Faults that produce stale leaders, and elections that more than one candidate might win. */

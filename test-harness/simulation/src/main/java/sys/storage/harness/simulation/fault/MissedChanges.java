@@ -6,10 +6,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import sys.storage.harness.simulation.choice.Draws;
-import sys.storage.harness.simulation.cluster.SimulatedCluster;
-import sys.storage.harness.simulation.node.Machine;
-import sys.storage.harness.simulation.node.SimulatedMember;
 import sys.storage.harness.simulation.script.AdminStep;
 import sys.storage.harness.simulation.script.Fact;
 import sys.storage.harness.simulation.script.FlowStep;
@@ -17,6 +13,10 @@ import sys.storage.harness.simulation.script.MemberName;
 import sys.storage.harness.simulation.script.NetworkStep;
 import sys.storage.harness.simulation.script.OperatorStep;
 import sys.storage.harness.simulation.script.Step;
+import sys.storage.harness.simulation.world.choice.Draws;
+import sys.storage.harness.simulation.world.cluster.SimulatedCluster;
+import sys.storage.harness.simulation.world.node.Machine;
+import sys.storage.harness.simulation.world.node.SimulatedMember;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**

@@ -2,12 +2,12 @@ package sys.storage.harness.simulation.fault;
 
 import java.util.ArrayList;
 import java.util.List;
-import sys.storage.harness.simulation.choice.Choices;
-import sys.storage.harness.simulation.cluster.SimulatedCluster;
 import sys.storage.harness.simulation.coverage.Rare;
 import sys.storage.harness.simulation.coverage.RareWatch;
-import sys.storage.harness.simulation.operator.SimulatedKubernetes;
-import sys.storage.harness.simulation.operator.SimulatedOperator;
+import sys.storage.harness.simulation.world.choice.Choices;
+import sys.storage.harness.simulation.world.cluster.SimulatedCluster;
+import sys.storage.harness.simulation.world.operator.SimulatedKubernetes;
+import sys.storage.harness.simulation.world.operator.SimulatedOperator;
 
 /** The running operator processes. Normally there is exactly one. */
 public final class Operators {

@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import sys.storage.harness.simulation.choice.Draws;
-import sys.storage.harness.simulation.cluster.SimulatedCluster;
-import sys.storage.harness.simulation.node.Machine;
-import sys.storage.harness.simulation.node.SimulatedMember;
-import sys.storage.harness.simulation.node.SimulatedProcess;
-import sys.storage.harness.simulation.operator.SimulatedKubernetes;
 import sys.storage.harness.simulation.script.MemberName;
 import sys.storage.harness.simulation.script.OperatorStep;
 import sys.storage.harness.simulation.script.Step;
+import sys.storage.harness.simulation.world.choice.Draws;
+import sys.storage.harness.simulation.world.cluster.SimulatedCluster;
+import sys.storage.harness.simulation.world.node.Machine;
+import sys.storage.harness.simulation.world.node.SimulatedMember;
+import sys.storage.harness.simulation.world.node.SimulatedProcess;
+import sys.storage.harness.simulation.world.operator.SimulatedKubernetes;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**

@@ -6,15 +6,15 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import sys.storage.harness.simulation.choice.Draws;
-import sys.storage.harness.simulation.cluster.SimulatedCluster;
-import sys.storage.harness.simulation.node.Machine;
-import sys.storage.harness.simulation.node.SimulatedMember;
 import sys.storage.harness.simulation.script.Fact;
 import sys.storage.harness.simulation.script.FlowStep;
 import sys.storage.harness.simulation.script.MachineStep;
 import sys.storage.harness.simulation.script.MachineStep.DiskState;
 import sys.storage.harness.simulation.script.Step;
+import sys.storage.harness.simulation.world.choice.Draws;
+import sys.storage.harness.simulation.world.cluster.SimulatedCluster;
+import sys.storage.harness.simulation.world.node.Machine;
+import sys.storage.harness.simulation.world.node.SimulatedMember;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**

@@ -2,16 +2,16 @@ package sys.storage.harness.simulation.fault;
 
 import java.time.Duration;
 import java.util.function.Consumer;
-import sys.storage.harness.simulation.choice.Draws;
-import sys.storage.harness.simulation.cluster.SimulatedCluster;
-import sys.storage.harness.simulation.network.Network;
-import sys.storage.harness.simulation.node.SimulatedMember;
 import sys.storage.harness.simulation.script.ClientStep;
 import sys.storage.harness.simulation.script.Fact;
 import sys.storage.harness.simulation.script.FlowStep;
 import sys.storage.harness.simulation.script.MachineStep;
 import sys.storage.harness.simulation.script.NetworkStep;
 import sys.storage.harness.simulation.script.Step;
+import sys.storage.harness.simulation.world.choice.Draws;
+import sys.storage.harness.simulation.world.cluster.SimulatedCluster;
+import sys.storage.harness.simulation.world.network.Network;
+import sys.storage.harness.simulation.world.node.SimulatedMember;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import sys.storage.harness.simulation.node.Probe;
+import sys.storage.harness.simulation.world.node.Probe;
 import sys.storage.raft.core.CoreOptions;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Effects;

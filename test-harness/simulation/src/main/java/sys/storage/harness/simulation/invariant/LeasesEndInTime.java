@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import sys.storage.harness.simulation.node.Command;
-import sys.storage.harness.simulation.node.LeaseCommand;
+import sys.storage.harness.simulation.world.node.Command;
+import sys.storage.harness.simulation.world.node.LeaseCommand;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
-import sys.storage.raft.node.lease.Lessor;
+import sys.storage.raft.engine.store.lease.Lessor;
 
 /**
  * A client's lease lasts for its full TTL, counted from when the client sent the last acknowledged

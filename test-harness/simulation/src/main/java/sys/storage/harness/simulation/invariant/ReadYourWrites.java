@@ -1,6 +1,6 @@
 package sys.storage.harness.simulation.invariant;
 
-import sys.storage.harness.simulation.node.SimulatedMember;
+import sys.storage.harness.simulation.world.node.SimulatedMember;
 import sys.storage.raft.core.Role;
 
 /**

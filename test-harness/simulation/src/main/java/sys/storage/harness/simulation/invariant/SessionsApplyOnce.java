@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
-import sys.storage.harness.simulation.node.Command;
-import sys.storage.harness.simulation.node.Write;
+import sys.storage.harness.simulation.world.node.Command;
+import sys.storage.harness.simulation.world.node.Write;
 import sys.storage.raft.core.log.Entry;
 
 /**

@@ -2,8 +2,8 @@ package sys.storage.harness.simulation.invariant;
 
 import java.util.HashMap;
 import java.util.Map;
-import sys.storage.harness.simulation.node.Command;
-import sys.storage.harness.simulation.node.Write;
+import sys.storage.harness.simulation.world.node.Command;
+import sys.storage.harness.simulation.world.node.Write;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
 

@@ -28,7 +28,7 @@ final class BackupMutants {
             "a member lets the archiver continue another history",
             "After a rollback, the archive skips new writes and joins two histories (rule 31).",
             killedBy("RestoredStatesExisted", "RestoresReachWhatWasAsked", "ArchivesCatchUp"),
-            server("export.LogPageReader", new CallGives("read", "isPresent", false))),
+            server("engine.admin.export.LogPageReader", new CallGives("read", "isPresent", false))),
         mutant(
             "a restore joins archived files by their indexes",
             "Two histories have different entries at the same indexes (rule 31).",
@@ -73,18 +73,22 @@ final class BackupMutants {
             "a backup has the secret that signs tokens",
             "Whoever reads the backup can log in to the running cluster (rule 33).",
             killedBy("BackupsHaveNoSecret"),
-            server("export.ExportedSnapshot", new CallGives("patches", "hasSecret", false))),
+            server(
+                "engine.admin.export.ExportedSnapshot",
+                new CallGives("patches", "hasSecret", false))),
         mutant(
             "the archive has the entry with the secret that signs tokens",
             "The entry also reaches the archive of a standby (rule 33).",
             killedBy("BackupsHaveNoSecret"),
             server(
-                "state.settings.ReplicatedSettings",
+                "engine.state.settings.ReplicatedSettings",
                 new CallGives("withoutSecret", "exists", false))),
         mutant(
             "a backup of a fenced cluster restores as a fenced cluster",
             "The restored cluster refuses all writes.",
             killedBy("RestoredClustersAreNotFenced"),
-            server("state.execution.EntryExecutor", new CallGives("apply", "restored", false))));
+            server(
+                "engine.state.execution.EntryExecutor",
+                new CallGives("apply", "restored", false))));
   }
 }

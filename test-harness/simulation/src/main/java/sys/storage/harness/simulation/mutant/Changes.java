@@ -22,7 +22,7 @@ final class Changes {
   }
 
   static Change server(String target, Edit... edits) {
-    return new Change("sys.storage.raft.node." + target, List.of(edits));
+    return new Change("sys.storage.raft." + target, List.of(edits));
   }
 
   /** A change to simulator code that stands in for a part of the server. */

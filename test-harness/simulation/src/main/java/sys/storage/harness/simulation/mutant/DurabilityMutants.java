@@ -35,7 +35,9 @@ final class DurabilityMutants {
             "It leads by a vote, and commits an entry, that a crash takes back (etcd #14370,"
                 + " sofa-jraft #1245).",
             killedBy("RecoveryKeepsDurable"),
-            server("member.LogWriter", new CallReplaced("write", "write", "writtenWithTheNext"))),
+            server(
+                "engine.member.LogWriter",
+                new CallReplaced("write", "write", "writtenWithTheNext"))),
         mutant(
             "a confirmed write counts although it was cut off meanwhile",
             "The entry at its index is another one by then: the ABA race (etcd,"
@@ -47,24 +49,28 @@ final class DurabilityMutants {
             "Who says which batch is durable must not count those behind it (etcd,"
                 + " async_storage_writes).",
             killedBy("DurableBeforeAcknowledged", "CommitRule", "OneVotePerTerm"),
-            server("member.LogWriter", new CallReplaced("write", "number", "newest", "queued"))),
+            server(
+                "engine.member.LogWriter",
+                new CallReplaced("write", "number", "newest", "queued"))),
         mutant(
             "entries are written before the term and vote that came with them",
             "A crash in between leaves a log of a term in which the member may vote again"
                 + " (openraft, io_ordering.md).",
             killedBy("RecoveryKeepsDurable"),
             server(
-                "member.LogWriter", new CallReplaced("write", "write", "entriesBeforeHardState"))),
+                "engine.member.LogWriter",
+                new CallReplaced("write", "write", "entriesBeforeHardState"))),
         mutant(
             "of several batches that share a write the last is forgotten",
             "All of them are confirmed by the number of the last (group commit).",
             killedBy("RecoveryKeepsDurable", "IllegalArgumentException"),
-            server("member.LogWriter", new CallReplaced("write", "write", "withoutTheLast"))),
+            server(
+                "engine.member.LogWriter", new CallReplaced("write", "write", "withoutTheLast"))),
         mutant(
             "commands that are held back are never let go",
             "Held commands wait for others to share a write with, and must not wait for ever.",
             killedBy("Liveness"),
-            server("member.Mailbox", new Returns("holdsCommands", true))),
+            server("engine.member.Mailbox", new Returns("holdsCommands", true))),
         mutant(
             "committed entries are executed before they are durable here",
             "A snapshot of the state would be ahead of the log that it is to be followed by.",
@@ -74,17 +80,17 @@ final class DurabilityMutants {
             "fsync is left out",
             "What the system's cache holds is lost with the power (section 3.8).",
             killedBy("RecoveryKeepsDurable"),
-            server("log.DurableLog", new CallSkipped("writeFrame", "sync"))),
+            server("engine.storage.log.DurableLog", new CallSkipped("writeFrame", "sync"))),
         mutant(
             "a restart does not sync what it reads",
             "A process that was killed may have written it and not synced it.",
             killedBy("RecoveryKeepsDurable"),
-            server("log.DurableLog", new CallSkipped("open", "rewrite"))),
+            server("engine.storage.log.DurableLog", new CallSkipped("open", "rewrite"))),
         mutant(
             "a received snapshot is not synced",
             "The log before it is deleted, and its file may be torn (section 5.2).",
             killedBy("RecoveryKeepsDurable"),
-            server("snapshot.SnapshotStore", new CallSkipped("receive", "sync"))),
+            server("engine.storage.snapshot.SnapshotStore", new CallSkipped("receive", "sync"))),
         mutant(
             "a log without room is cut further than its snapshot goes",
             "A peer that lacks those entries could never be brought up, and no restart finds them"
@@ -103,14 +109,16 @@ final class DurabilityMutants {
             "A retry is executed a second time by those who caught up by snapshot (section 6.3).",
             killedBy("SessionsApplyOnce", "StateHashesAgree"),
             server(
-                "state.session.SessionTable", new CallGives("readFrom", "put", Optional.empty()))),
+                "engine.state.execution.session.SessionTable",
+                new CallGives("readFrom", "put", Optional.empty()))),
         mutant(
             "a client whose replies made room for others is forgotten",
             "Its retry is taken for the first command of a new client, and executed again (section"
                 + " 6.3).",
             killedBy("SessionsApplyOnce"),
             server(
-                "state.session.SessionTable", new CallGives("silence", "put", Optional.empty()))),
+                "engine.state.execution.session.SessionTable",
+                new CallGives("silence", "put", Optional.empty()))),
         mutant(
             "messages for the disk before are taken",
             "Name and address are those of a member that is gone; its votes and entries are not"
@@ -121,13 +129,15 @@ final class DurabilityMutants {
             "a disk does not know where it is at home",
             "A backup that is restored beside the original votes and acknowledges in its name.",
             killedBy("CopiesTakeNoPart"),
-            server("directory.MemberLocation", new Returns("isAway", false))),
+            server("engine.storage.directory.MemberLocation", new Returns("isAway", false))),
         mutant(
             "a wiped disk keeps its identity",
             "Its old votes and acknowledgements would be counted although they are gone (KIP-853;"
                 + " etcd #20269).",
             killedBy("RecoveryKeepsDurable", "QuorumHoldsCommitted"),
-            server("directory.MetadataFile", new CallReplaced("begin", "get", "sameIncarnation")),
+            server(
+                "engine.storage.directory.MetadataFile",
+                new CallReplaced("begin", "get", "sameIncarnation")),
             core("Removals", new Returns("isConfirmed", false))));
   }
 }

@@ -86,7 +86,7 @@ final class ElectionMutants {
             "The vote is part of what recovery must bring back (section 3.8).",
             killedBy("RecoveryKeepsDurable", "OneVotePerTerm"),
             server(
-                "log.FrameBody",
+                "engine.storage.log.FrameBody",
                 new CallGives("encodedBytes", "vote", Optional.empty()),
                 new CallGives("encode", "vote", Optional.empty()))),
         mutant(

@@ -25,66 +25,70 @@ final class LeaseMutants {
             "What was renewed at the leaders in between it does not know: each lease has its whole"
                 + " time once more.",
             killedBy("LeasesEndInTime"),
-            server("lease.LeaseExpiryTracker", new CallSkipped("enter", "clear"))),
+            server("engine.store.lease.LeaseExpiryTracker", new CallSkipped("enter", "clear"))),
         mutant(
             "a renewal is acknowledged before the deadline of the lease has moved",
             "The client relies on it at once, and may be silent until then.",
             killedBy("LeasesEndInTime"),
             server(
-                "lease.LeaseExpiryTracker",
+                "engine.store.lease.LeaseExpiryTracker",
                 new CallReplaced("renew", "put", "putWithTheNext", "this"))),
         mutant(
             "leases run out by the wall clock",
             "It is set while leases last; the time that passes is that of the monotonic clock.",
             killedBy("LeasesEndInTime"),
-            simulator("node.SimulatedScheduler", new CallsInstead("nanos", "nanos", "wallNanos"))),
+            simulator(
+                "world.node.SimulatedScheduler", new CallsInstead("nanos", "nanos", "wallNanos"))),
         mutant(
             "a renewal that arrives during a change of the leader is forgotten",
             "A leader that was replaced does not know it, and its successor counts without the"
                 + " renewal.",
             killedBy("LeasesEndInTime"),
-            server("lease.Lessor", new CallReplaced("renew", "read", "readAtOnce"))),
+            server("engine.store.lease.Lessor", new CallReplaced("renew", "read", "readAtOnce"))),
         mutant(
             "a lease is renewed while its revocation is on its way",
             "What stands in the log will be executed, whatever the client was told since.",
             killedBy("LeasesEndInTime"),
-            server("lease.LeaseExpiryTracker", new CallGives("renew", "over", false))),
+            server("engine.store.lease.LeaseExpiryTracker", new CallGives("renew", "over", false))),
         mutant(
             "a lease has the deadline of an older one with its number",
             "A client may give a lease back and take it again before the leader looks.",
             killedBy("LeasesEndInTime"),
-            server("lease.LeaseExpiryTracker", new CallSkipped("granted", "ifPresent"))),
+            server(
+                "engine.store.lease.LeaseExpiryTracker", new CallSkipped("granted", "ifPresent"))),
         mutant(
             "a leader expires leases without a confirming round",
             "Renewals that arrived in time may still wait for their own round.",
             killedBy("RenewedLeasesLive"),
-            server("lease.Lessor", new CallReplaced("whenAbleToRenew", "read", "readAtOnce"))),
+            server(
+                "engine.store.lease.Lessor",
+                new CallReplaced("whenAbleToRenew", "read", "readAtOnce"))),
         mutant(
             "a new leader gives a silent lease its full TTL",
             "Frequent changes of leader then keep a dead client's lock for ever.",
             killedBy("LeasesEndInTime"),
-            server("lease.LeaseExpiryTracker", new CallSkipped("shorten", "put"))),
+            server("engine.store.lease.LeaseExpiryTracker", new CallSkipped("shorten", "put"))),
         mutant(
             "the renewal of a silent lease is not logged",
             "The next leader counts the time since before the renewal.",
             killedBy("LeasesEndInTime"),
-            server("lease.Lessor", new CallGives("recorded", "contains", false))),
+            server("engine.store.lease.Lessor", new CallGives("recorded", "contains", false))),
         mutant(
             "a lease is revoked only once",
             "The command may be refused or lost, and the number may be used again.",
             killedBy("Liveness", "LeasesEndInTime"),
-            server("lease.Lessor", new CallsInstead("revoke", "remove", "get"))),
+            server("engine.store.lease.Lessor", new CallsInstead("revoke", "remove", "get"))),
         mutant(
             "a leader tracks only the leases that it has granted or renewed",
             "The leases of earlier leaders, and grants with an unknown outcome, must expire too.",
             killedBy("Liveness", "LeasesEndInTime"),
-            server("lease.LeaseExpiryTracker", new CallSkipped("update", "put"))),
+            server("engine.store.lease.LeaseExpiryTracker", new CallSkipped("update", "put"))),
         mutant(
             "a lease lasts twice as long as it was granted for",
             "Others wait for the lock of a client that has died until its lease ends.",
             killedBy("LeasesEndInTime"),
             server(
-                "lease.LeaseExpiryTracker$Deadline",
+                "engine.store.lease.LeaseExpiryTracker$Deadline",
                 new ConstantIs("after", 1_000_000_000L, 2_000_000_000L))));
   }
 }

@@ -6,10 +6,10 @@ import sys.storage.harness.simulation.RunReport;
 import sys.storage.harness.simulation.SeedRun;
 import sys.storage.harness.simulation.SimulationFailure;
 import sys.storage.harness.simulation.invariant.Violation;
-import sys.storage.harness.simulation.standby.EtcdMoveRun;
-import sys.storage.harness.simulation.standby.StandbyRun;
-import sys.storage.harness.simulation.state.StateRun;
-import sys.storage.harness.simulation.watch.WatchRun;
+import sys.storage.harness.simulation.runs.standby.EtcdMoveRun;
+import sys.storage.harness.simulation.runs.standby.StandbyRun;
+import sys.storage.harness.simulation.runs.state.StateRun;
+import sys.storage.harness.simulation.runs.watch.WatchRun;
 
 /**
  * Runs a seed inside a mutant's class loader. The result uses only JDK types, because this

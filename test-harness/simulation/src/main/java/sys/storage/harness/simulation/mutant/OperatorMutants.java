@@ -25,30 +25,31 @@ final class OperatorMutants {
             "A follower does not know who is a member by now (strimzi #10941).",
             killedBy("OperatorKeepsMembers"),
             operator(
-                "plan.Situation",
+                "pass.plan.Situation",
                 new CallReplaced("<init>", "configuration#1", "viewOfFirstNode", "seen"))),
         mutant(
             "the operator scales pods away before their members have left",
             "Two of five voters gone at once is one more failure away from a standstill.",
             killedBy("OperatorKeepsMembers"),
-            operator("plan.MajorityGuard", new Returns("isNeeded", false)),
-            operator("plan.Housekeeping", new CallGives("shrink", "inUse", 0))),
+            operator("pass.plan.MajorityGuard", new Returns("isNeeded", false)),
+            operator("pass.plan.Housekeeping", new CallGives("shrink", "inUse", 0))),
         mutant(
             "operator and leader let read replicas vote",
             "Their data go with their pods, and what they acknowledged with them.",
             killedBy("ReadReplicasNeverVote"),
             operator(
-                "plan.NextVoters",
+                "pass.plan.NextVoters",
                 new CallReplaced("of", "desiredOrdinals", "ordinalsWithReadReplicas")),
             server(
-                "admin.MembershipOperations", new CallSkipped("enterJoint", "refuseReadReplicas"))),
+                "engine.admin.MembershipOperations",
+                new CallSkipped("enterJoint", "refuseReadReplicas"))),
         mutant(
             "the operator restarts two voters at once",
             "Each restart is one more voter down: one after the other, each after the one before is back.",
             killedBy("RestartsOneByOne"),
-            operator("plan.QuorumArithmetic", new Returns("mayRestart", true)),
-            operator("plan.MajorityGuard", new Returns("isNeeded", false)),
-            operator("plan.RollingUpdate", new Returns("anotherIsOnItsWay", false))),
+            operator("pass.plan.QuorumArithmetic", new Returns("mayRestart", true)),
+            operator("pass.plan.MajorityGuard", new Returns("isNeeded", false)),
+            operator("pass.plan.RollingUpdate", new Returns("anotherIsOnItsWay", false))),
         mutant(
             "nodes take orders from an operator of the past",
             "It goes on where it stood, after another one has taken over (Kleppmann 2016, fencing).",
@@ -67,6 +68,6 @@ final class OperatorMutants {
             "the operator forgets that the cluster was bootstrapped",
             "An empty disk is no reason for a second cluster of the same name (Pravega's operator did).",
             killedBy("ElectionSafety", "StateMachineSafety", "LogMatching", "OperatorKeepsMembers"),
-            operator("plan.ClusterCreation", new CallGives("plan", "bootstrapped", false))));
+            operator("pass.plan.ClusterCreation", new CallGives("plan", "bootstrapped", false))));
   }
 }

@@ -31,21 +31,21 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.core.quorum.MajorityQuorum;
 import sys.storage.raft.core.quorum.Quorum;
 import sys.storage.raft.core.replication.Progress;
+import sys.storage.raft.engine.member.PendingRequests;
+import sys.storage.raft.engine.member.RaftMember;
+import sys.storage.raft.engine.standby.CommittedLogReader;
+import sys.storage.raft.engine.state.ApplyResult;
+import sys.storage.raft.engine.state.standby.lineage.ClusterRoleState;
+import sys.storage.raft.engine.state.standby.lineage.EpochHistory;
+import sys.storage.raft.engine.state.standby.lineage.Lineage;
+import sys.storage.raft.engine.state.standby.lineage.StandbyCommand;
+import sys.storage.raft.engine.storage.NodeStorage;
+import sys.storage.raft.engine.storage.WriteResult;
+import sys.storage.raft.engine.store.lease.LeaseQueue;
 import sys.storage.raft.etcd.api.WatchResponse;
-import sys.storage.raft.node.lease.LeaseQueue;
-import sys.storage.raft.node.member.PendingRequests;
-import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.standby.CommittedLogReader;
-import sys.storage.raft.node.state.ApplyResult;
-import sys.storage.raft.node.state.lineage.ClusterRoleState;
-import sys.storage.raft.node.state.lineage.EpochHistory;
-import sys.storage.raft.node.state.lineage.Lineage;
-import sys.storage.raft.node.state.lineage.StandbyCommand;
-import sys.storage.raft.node.storage.NodeStorage;
-import sys.storage.raft.node.storage.WriteResult;
-import sys.storage.raftcluster.operator.observe.Observation;
-import sys.storage.raftcluster.operator.plan.MemberJoinState;
-import sys.storage.raftcluster.operator.plan.Situation;
+import sys.storage.raftcluster.operator.pass.observe.Observation;
+import sys.storage.raftcluster.operator.pass.plan.MemberJoinState;
+import sys.storage.raftcluster.operator.pass.plan.Situation;
 
 /** What mutants call instead of the product's code: {@link Edit.CallReplaced} names them. */
 public final class Replacements {

@@ -72,7 +72,9 @@ final class ReplicationMutants {
             "a slow transfer loses its snapshot to newer ones",
             "The transfer would start over for as long as clients write.",
             killedBy("Liveness"),
-            server("storage.NodeStorage", new CallSkipped("keepForTransfers", "keepForTransfers"))),
+            server(
+                "engine.storage.NodeStorage",
+                new CallSkipped("keepForTransfers", "keepForTransfers"))),
         mutant(
             "a slow transfer loses the log after its snapshot",
             "The receiver would need one snapshot after another.",
@@ -101,7 +103,7 @@ final class ReplicationMutants {
             "Another member may still hold the command and commit it (section 3.6.2, figure 3.7).",
             killedBy("SupersededIsFinal"),
             server(
-                "member.PendingRequests",
+                "engine.member.PendingRequests",
                 new CallReplaced("inLog", "merge", "supersedeEarlier", "this"))));
   }
 }

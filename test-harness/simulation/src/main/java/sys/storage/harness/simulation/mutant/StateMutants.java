@@ -22,125 +22,139 @@ final class StateMutants {
             "a deletion leaves a quota's counters as they are",
             "A tenant that has cleaned up is still refused.",
             killedBy("QuotasCountTheirPrefix"),
-            server("state.keyspace.Keyspace", new CallSkipped("discount", "count"))),
+            server("engine.state.keyspace.Keyspace", new CallSkipped("discount", "count"))),
         mutant(
             "a large lease ends in several revisions",
             "Readers see a part of its keys.",
             killedBy("DeletionsAreWhole", "WatchesSurviveDeletions"),
-            server("state.etcd.EtcdExecutor", new CallGives("revoke", "holdsAt", true))),
+            server("engine.state.etcd.EtcdExecutor", new CallGives("revoke", "holdsAt", true))),
         mutant(
             "a deletion that the history omits is hidden from its watches",
             "Their clients keep the deleted keys for ever.",
             killedBy("WatchesSurviveDeletions"),
-            server("state.KeyValueState", new CallGives("changes", "isEmpty", true))),
+            server("engine.state.KeyValueState", new CallGives("changes", "isEmpty", true))),
         mutant(
             "a deletion that the history omits cancels the watches between its keys",
             "One team's lease ends the watches of another.",
             killedBy("WatchesSurviveDeletions"),
-            server("state.history.KeySpans", new CallSkipped("ranges", "forEach"))),
+            server("engine.state.keyspace.history.KeySpans", new CallSkipped("ranges", "forEach"))),
         mutant(
             "a snapshot goes on after a deletion that the history omits",
             "It lacks keys that existed at its revision.",
             killedBy("SnapshotsAreWhole"),
-            server("state.KeyValueState", new CallGives("reading", "lastOmission", 0L))),
+            server("engine.state.KeyValueState", new CallGives("reading", "lastOmission", 0L))),
         mutant(
             "a member that omits a deletion keeps the earlier revisions readable",
             "A transaction that reads them is refused only by the other members.",
             killedBy("StatesAgree"),
             server(
-                "state.keyspace.HistoryCompactor",
+                "engine.state.keyspace.HistoryCompactor",
                 new CallGives("applyLimits", "lastOmission", 0L))),
         mutant(
             "a snapshot lacks the quotas",
             "A member that restarts accepts writes which the others refuse.",
             killedBy("QuotasCountTheirPrefix"),
-            server("state.format.SnapshotBody", new CallSkipped("readKeyspace", "setQuotas"))),
+            server(
+                "engine.state.format.SnapshotBody", new CallSkipped("readKeyspace", "setQuotas"))),
         mutant(
             "a new quota counts the former sizes of keys",
             "Its counters then depend on when the member last loaded a snapshot.",
             killedBy("QuotasCountTheirPrefix"),
-            server("state.keyspace.KeyRecordStore", new CallSkipped("put", "replaced"))),
+            server("engine.state.keyspace.KeyRecordStore", new CallSkipped("put", "replaced"))),
         mutant(
             "the HTTP API ignores quotas",
             "One writer can fill the store for all.",
             killedBy("QuotasHold"),
             server(
-                "state.execution.CommandExecutor", new CallGives("quotaRefusal", "isEmpty", true))),
+                "engine.state.execution.CommandExecutor",
+                new CallGives("quotaRefusal", "isEmpty", true))),
         mutant(
             "existing keys can grow without a limit",
             "One writer can fill the store with updates.",
             killedBy("QuotasHold"),
-            server("state.quota.Quota", new Returns("slackBytes", 1L << 40))),
+            server("engine.state.keyspace.quota.Quota", new Returns("slackBytes", 1L << 40))),
         mutant(
             "a prefix above its quota takes no write",
             "A tenant cannot shrink its values.",
             killedBy("ShrinkingAlwaysWorks"),
-            server("state.quota.Quota", new Returns("rises", true))),
+            server("engine.state.keyspace.quota.Quota", new Returns("rises", true))),
         mutant(
             "a quota ignores the deletions of a transaction",
             "A full tenant cannot replace one key with another.",
             killedBy("ShrinkingAlwaysWorks"),
-            server("state.keyspace.QuotaCheck", new CallSkipped("refusal", "forEach"))),
+            server("engine.state.keyspace.QuotaCheck", new CallSkipped("refusal", "forEach"))),
         mutant(
             "a lease is granted whatever its holder has",
             "One application can take all leases, and the others lose their locks.",
             killedBy("NoHolderTakesAll"),
-            server("state.etcd.EtcdExecutor", new CallGives("admittedHolder", "admits", true))),
+            server(
+                "engine.state.etcd.EtcdExecutor", new CallGives("admittedHolder", "admits", true))),
         mutant(
             "a revoked lease still counts for its holder",
             "An application that has cleaned up is still refused.",
             killedBy("HoldersAreCounted"),
-            server("state.keyspace.Leases", new CallSkipped("revoke", "add#1"))),
+            server("engine.state.keyspace.Leases", new CallSkipped("revoke", "add#1"))),
         mutant(
             "a session is opened whatever its holder has",
             "One application can take all sessions, and the others cannot write safely.",
             killedBy("NoHolderTakesAll"),
-            server("state.session.SessionTable", new CallGives("beginNew", "admits", true))),
+            server(
+                "engine.state.execution.session.SessionTable",
+                new CallGives("beginNew", "admits", true))),
         mutant(
             "a member that loads a snapshot counts no sessions",
             "It executes a write that the others refuse.",
             killedBy("StatesAgree"),
-            server("state.session.SessionTable", new CallSkipped("readFrom", "count"))),
+            server(
+                "engine.state.execution.session.SessionTable",
+                new CallSkipped("readFrom", "count"))),
         mutant(
             "each member keeps as much history as its process is set to",
             "A transaction that reads the past is then refused on some members, and its write is"
                 + " missing there for ever.",
             killedBy("StatesAgree"),
-            server("state.keyspace.Keyspace", new CallSkipped("goingOnBy", "setLimits"))),
+            server("engine.state.keyspace.Keyspace", new CallSkipped("goingOnBy", "setLimits"))),
         mutant(
             "a large transaction is executed at every feature level",
             "A member of an earlier release refuses the transaction, and lacks its writes.",
             killedBy("OldEntriesKeepTheirEffect"),
-            server("state.command.EtcdChecks", new CallGives("checkCommitted", "holdsAt", false))),
+            server(
+                "engine.state.command.EtcdChecks",
+                new CallGives("checkCommitted", "holdsAt", false))),
         mutant(
             "a transaction reads the history that its member retains",
             "A member with less memory refuses the transaction, and lacks its write.",
             killedBy("StatesAgree"),
             server(
-                "state.etcd.EtcdExecutor",
+                "engine.state.etcd.EtcdExecutor",
                 new CallsInstead("checkRange", "oldestForAll", "oldestRevision"))),
         mutant(
             "a cluster that is made of a backup goes on with the next revision",
             "The old one has given it out for other contents: watches go on from there, and are"
                 + " wrong without an error.",
             killedBy("RevisionsAreUsedOnce"),
-            server("state.keyspace.Keyspace", new CallGives("goingOnBy", "usedRevisions", 0L))),
+            server(
+                "engine.state.keyspace.Keyspace", new CallGives("goingOnBy", "usedRevisions", 0L))),
         mutant(
             "each cluster that is made of a backup leaves out the same revisions",
             "Two that are made of one backup, one after the other, give out the same ones.",
             killedBy("RevisionsAreUsedOnce"),
             server(
-                "state.settings.ReplicatedSettings", new CallGives("usedRevisionsAt", "max", 1L))),
+                "engine.state.settings.ReplicatedSettings",
+                new CallGives("usedRevisionsAt", "max", 1L))),
         mutant(
             "a restored cluster skips revisions beyond the clock",
             "A second restore of the same backup, minutes later, begins at the same revision.",
             killedBy("RevisionsAreUsedOnce"),
-            server("state.settings.ReplicatedSettings", new CallGives("lastSkipped", "level", 5))),
+            server(
+                "engine.state.settings.ReplicatedSettings",
+                new CallGives("lastSkipped", "level", 5))),
         mutant(
             "a repeated write is answered whoever repeats it",
             "The answer is for those who may write, and a refusal ends with its reason.",
             killedBy("RightsComeFirst"),
             server(
-                "state.execution.DeduplicatingExecutor", new CallGives("execute", "level#4", 1))));
+                "engine.state.execution.DeduplicatingExecutor",
+                new CallGives("execute", "level#4", 1))));
   }
 }

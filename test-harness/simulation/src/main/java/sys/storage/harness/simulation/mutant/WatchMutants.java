@@ -22,38 +22,45 @@ final class WatchMutants {
             "a watch that has come further than its stream sees changes again",
             "It is brought up to date alone, and the stream then goes on for all its watches.",
             killedBy("WatchesAreUnique", "WatchesAreBookmarkable"),
-            server("watch.Watcher", new Returns("isNew", true))),
+            server("engine.store.watch.Watcher", new Returns("isNew", true))),
         mutant(
             "a watch from a forgotten revision goes on without an error",
             "Its client keeps what was deleted meanwhile for ever.",
             killedBy("WatchesAreResumable", "WatchesAreBookmarkable"),
-            server("watch.WatchMultiplexer", new CallSkipped("catchUp", "cancelCompacted"))),
+            server(
+                "engine.store.watch.WatchMultiplexer",
+                new CallSkipped("catchUp", "cancelCompacted"))),
         mutant(
             "a watch that is resumed begins with what is new",
             "What happened between two connections is missing, or comes twice from a member that is"
                 + " behind.",
             killedBy("WatchesAreResumable", "WatchesAreUnique"),
-            server("watch.WatchMultiplexer", new CallGives("create", "getStartRevision", 0L))),
+            server(
+                "engine.store.watch.WatchMultiplexer",
+                new CallGives("create", "getStartRevision", 0L))),
         mutant(
             "the pieces of a large answer look whole",
             "A client that breaks off between two pieces goes on behind the revision, and lacks the"
                 + " rest of it.",
             killedBy("WatchesAreAtomic"),
-            server("watch.WatchMultiplexer", new CallReplaced("send", "setFragment", "asWhole"))),
+            server(
+                "engine.store.watch.WatchMultiplexer",
+                new CallReplaced("send", "setFragment", "asWhole"))),
         mutant(
             "progress is told to a watch that begins later",
             "Its client goes back to revisions that it knows (etcd #21367).",
             killedBy("WatchesAreBookmarkable"),
-            server("watch.WatchMultiplexer", new Returns("hasBegun", true))),
+            server("engine.store.watch.WatchMultiplexer", new Returns("hasBegun", true))),
         mutant(
             "a paused stream is not woken for a change of its keys",
             "The stream later goes on after that change, and its client never gets the event.",
             killedBy("WatchesAreReliable", "WatchesAreResumable", "WatchesAreBookmarkable"),
-            server("state.history.History", new CallSkipped("forEachSpan", "accept"))),
+            server(
+                "engine.state.keyspace.history.History", new CallSkipped("forEachSpan", "accept"))),
         mutant(
             "a write discards changes that a running watch has not sent yet",
             "One large deletion then cancels the watches of all other keys.",
             killedBy("WatchesSurviveWrites"),
-            server("state.history.HistoryPins", new Returns("need", false))));
+            server("engine.state.keyspace.history.HistoryPins", new Returns("need", false))));
   }
 }

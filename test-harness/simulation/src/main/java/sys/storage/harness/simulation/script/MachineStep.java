@@ -2,7 +2,7 @@ package sys.storage.harness.simulation.script;
 
 import java.time.Duration;
 import java.util.Optional;
-import sys.storage.harness.simulation.node.Survival;
+import sys.storage.harness.simulation.world.node.Survival;
 
 /** What happens to a machine, its clock and its disk. */
 public sealed interface MachineStep extends Step {

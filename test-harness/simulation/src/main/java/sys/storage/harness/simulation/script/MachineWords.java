@@ -1,7 +1,6 @@
 package sys.storage.harness.simulation.script;
 
 import java.util.Optional;
-import sys.storage.harness.simulation.node.Survival;
 import sys.storage.harness.simulation.script.MachineStep.Campaign;
 import sys.storage.harness.simulation.script.MachineStep.Copy;
 import sys.storage.harness.simulation.script.MachineStep.Crash;
@@ -22,6 +21,7 @@ import sys.storage.harness.simulation.script.MachineStep.Start;
 import sys.storage.harness.simulation.script.MachineStep.Suspend;
 import sys.storage.harness.simulation.script.MachineStep.Unreachable;
 import sys.storage.harness.simulation.script.MachineStep.Wipe;
+import sys.storage.harness.simulation.world.node.Survival;
 
 /** Parses and prints the steps that affect machines. */
 final class MachineWords {

@@ -1,7 +1,7 @@
 package sys.storage.harness.simulation.script;
 
 import java.util.List;
-import sys.storage.harness.simulation.network.NetworkOptions;
+import sys.storage.harness.simulation.world.network.NetworkOptions;
 
 /** Steps that affect network links, regardless of the kind of message. */
 public sealed interface NetworkStep extends Step {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
-import sys.storage.harness.simulation.network.NetworkOptions;
 import sys.storage.harness.simulation.script.MessageStep.Duplicate;
 import sys.storage.harness.simulation.script.MessageStep.Garble;
 import sys.storage.harness.simulation.script.MessageStep.Hold;
@@ -21,6 +20,7 @@ import sys.storage.harness.simulation.script.NetworkStep.HealOne;
 import sys.storage.harness.simulation.script.NetworkStep.Isolate;
 import sys.storage.harness.simulation.script.NetworkStep.Partition;
 import sys.storage.harness.simulation.script.NetworkStep.Quality;
+import sys.storage.harness.simulation.world.network.NetworkOptions;
 
 /** Parses and prints the steps that affect the network or individual messages. */
 final class NetworkWords {

@@ -1,6 +1,6 @@
 package sys.storage.harness.simulation.script;
 
-import sys.storage.harness.simulation.operator.LastCall;
+import sys.storage.harness.simulation.world.operator.LastCall;
 
 /** What happens to the operator and its Kubernetes. */
 public sealed interface OperatorStep extends Step {

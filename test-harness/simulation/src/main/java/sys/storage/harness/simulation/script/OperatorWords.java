@@ -2,7 +2,6 @@ package sys.storage.harness.simulation.script;
 
 import java.util.List;
 import java.util.Optional;
-import sys.storage.harness.simulation.operator.LastCall;
 import sys.storage.harness.simulation.script.OperatorStep.ApiRefuses;
 import sys.storage.harness.simulation.script.OperatorStep.ChangeTemplate;
 import sys.storage.harness.simulation.script.OperatorStep.FreezeView;
@@ -12,6 +11,7 @@ import sys.storage.harness.simulation.script.OperatorStep.Scale;
 import sys.storage.harness.simulation.script.OperatorStep.ScaleReadReplicas;
 import sys.storage.harness.simulation.script.OperatorStep.StartOperator;
 import sys.storage.harness.simulation.script.OperatorStep.ThawView;
+import sys.storage.harness.simulation.world.operator.LastCall;
 
 /** Parses and prints the steps that affect the operator. */
 final class OperatorWords {

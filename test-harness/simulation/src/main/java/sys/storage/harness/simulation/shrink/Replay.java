@@ -2,15 +2,15 @@ package sys.storage.harness.simulation.shrink;
 
 import java.util.List;
 import java.util.Optional;
-import sys.storage.harness.simulation.picture.Story;
+import sys.storage.harness.simulation.display.picture.Story;
+import sys.storage.harness.simulation.display.story.LostMessage;
+import sys.storage.harness.simulation.display.story.Storyteller;
 import sys.storage.harness.simulation.script.Scenario;
 import sys.storage.harness.simulation.script.Step;
 import sys.storage.harness.simulation.script.play.Audience;
 import sys.storage.harness.simulation.script.play.Player;
 import sys.storage.harness.simulation.script.play.ScenarioFailure;
-import sys.storage.harness.simulation.story.LostMessage;
-import sys.storage.harness.simulation.story.Storyteller;
-import sys.storage.harness.simulation.timeline.Timeline;
+import sys.storage.harness.simulation.world.timeline.Timeline;
 
 /** Carries out scenarios in the simulator. */
 public final class Replay implements Trial {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.OptionalInt;
-import sys.storage.harness.simulation.network.NetworkOptions;
+import sys.storage.harness.simulation.display.story.LostMessage;
 import sys.storage.harness.simulation.script.FlowStep;
 import sys.storage.harness.simulation.script.MessageStep;
 import sys.storage.harness.simulation.script.NetworkStep;
@@ -13,7 +13,7 @@ import sys.storage.harness.simulation.script.Option;
 import sys.storage.harness.simulation.script.Scenario;
 import sys.storage.harness.simulation.script.Setting;
 import sys.storage.harness.simulation.script.Step;
-import sys.storage.harness.simulation.story.LostMessage;
+import sys.storage.harness.simulation.world.network.NetworkOptions;
 
 /**
  * Replaces random message loss with one explicit step per lost message. Later passes can then

@@ -89,7 +89,8 @@ final class MutantsTest {
             "fsync is left out, and another invariant is said to notice",
             "",
             Set.of("LogMatching"),
-            Changes.server("log.DurableLog", new Edit.CallSkipped("writeFrame", "sync")));
+            Changes.server(
+                "engine.storage.log.DurableLog", new Edit.CallSkipped("writeFrame", "sync")));
     MutantOutcome fate = new MutantRun(broken).run(20);
     assertThat(fate.killer()).isPresent();
     assertThat(fate.isKilled()).isFalse();

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import sys.storage.harness.simulation.network.NetworkOptions;
+import sys.storage.harness.simulation.world.network.NetworkOptions;
 import sys.storage.raft.core.SafetyMode;
 
 /**

@@ -1,7 +1,7 @@
 package sys.storage.harness.simulation.script.play;
 
 import java.util.function.Consumer;
-import sys.storage.harness.simulation.timeline.Timeline;
+import sys.storage.harness.simulation.world.timeline.Timeline;
 
 /** Writes a timestamped, human-readable trace of a scenario. */
 final class Account {

@@ -1,8 +1,8 @@
 package sys.storage.harness.simulation.script.play;
 
-import sys.storage.harness.simulation.client.ClientWatch;
-import sys.storage.harness.simulation.node.Probe;
 import sys.storage.harness.simulation.script.Step;
+import sys.storage.harness.simulation.world.client.ClientWatch;
+import sys.storage.harness.simulation.world.node.Probe;
 
 /**
  * The observers of a scenario. They do not affect the run.

@@ -4,16 +4,16 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
-import sys.storage.harness.simulation.choice.Draws;
-import sys.storage.harness.simulation.client.BackgroundClient;
-import sys.storage.harness.simulation.client.OperationStart;
-import sys.storage.harness.simulation.node.SimulatedMember;
-import sys.storage.harness.simulation.node.Write;
 import sys.storage.harness.simulation.script.ClientStep;
 import sys.storage.harness.simulation.script.Outcome;
+import sys.storage.harness.simulation.world.choice.Draws;
+import sys.storage.harness.simulation.world.client.BackgroundClient;
+import sys.storage.harness.simulation.world.client.OperationStart;
+import sys.storage.harness.simulation.world.node.SimulatedMember;
+import sys.storage.harness.simulation.world.node.Write;
 import sys.storage.raft.core.Refusal;
 import sys.storage.raft.core.Reply;
-import sys.storage.raft.node.member.ProposalResult;
+import sys.storage.raft.engine.member.ProposalResult;
 
 /** Carries out client steps. Every answer is checked for linearizability. */
 final class ClientActs {

@@ -3,20 +3,20 @@ package sys.storage.harness.simulation.script.play;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import sys.storage.harness.simulation.client.BackgroundClient;
-import sys.storage.harness.simulation.node.Machine;
-import sys.storage.harness.simulation.node.SimulatedMember;
-import sys.storage.harness.simulation.operator.SimulatedKubernetes;
 import sys.storage.harness.simulation.script.Fact;
 import sys.storage.harness.simulation.script.Fact.Measure;
 import sys.storage.harness.simulation.script.Fact.ProcessState;
 import sys.storage.harness.simulation.script.MemberName;
 import sys.storage.harness.simulation.script.Printer;
+import sys.storage.harness.simulation.world.client.BackgroundClient;
+import sys.storage.harness.simulation.world.node.Machine;
+import sys.storage.harness.simulation.world.node.SimulatedMember;
+import sys.storage.harness.simulation.world.operator.SimulatedKubernetes;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.HardState;
-import sys.storage.raftcluster.operator.plan.Action;
+import sys.storage.raftcluster.operator.pass.plan.Action;
 
 /** Evaluates facts, and describes the actual state when a fact does not hold. */
 final class Facts {

@@ -3,7 +3,7 @@ package sys.storage.harness.simulation.script.play;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.UUID;
-import sys.storage.harness.simulation.choice.Draws;
+import sys.storage.harness.simulation.world.choice.Draws;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;

@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import sys.storage.harness.simulation.invariant.Violation;
-import sys.storage.harness.simulation.node.Machine;
-import sys.storage.harness.simulation.node.SimulatedMember;
-import sys.storage.harness.simulation.node.SimulatedProcess;
 import sys.storage.harness.simulation.script.MachineStep;
 import sys.storage.harness.simulation.script.Option;
+import sys.storage.harness.simulation.world.node.Machine;
+import sys.storage.harness.simulation.world.node.SimulatedMember;
+import sys.storage.harness.simulation.world.node.SimulatedProcess;
 import sys.storage.raft.core.Event;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raft.node.disk.CorruptionException;
+import sys.storage.raft.disk.CorruptionException;
 
 /** Carries out the steps that affect machines. */
 final class MachineActs {

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import sys.storage.harness.simulation.cluster.SimulatedCluster;
-import sys.storage.harness.simulation.node.SimulatedProcess;
 import sys.storage.harness.simulation.script.MemberName;
+import sys.storage.harness.simulation.world.cluster.SimulatedCluster;
+import sys.storage.harness.simulation.world.node.SimulatedProcess;
 import sys.storage.raft.core.configuration.MemberId;
 
 /** The members that each machine has hosted, in the order of its disks. */

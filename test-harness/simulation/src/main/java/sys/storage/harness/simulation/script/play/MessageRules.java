@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
-import sys.storage.harness.simulation.choice.Draws;
-import sys.storage.harness.simulation.cluster.Interceptor;
 import sys.storage.harness.simulation.script.MessageStep;
 import sys.storage.harness.simulation.script.MessageStep.Duplicate;
 import sys.storage.harness.simulation.script.MessageStep.Garble;
@@ -15,6 +13,8 @@ import sys.storage.harness.simulation.script.MessageStep.Lose;
 import sys.storage.harness.simulation.script.MessageStep.Pass;
 import sys.storage.harness.simulation.script.MessageStep.Release;
 import sys.storage.harness.simulation.script.Traffic;
+import sys.storage.harness.simulation.world.choice.Draws;
+import sys.storage.harness.simulation.world.cluster.Interceptor;
 import sys.storage.raft.core.message.Message;
 
 /** Applies the rules that steps set for individual messages. */

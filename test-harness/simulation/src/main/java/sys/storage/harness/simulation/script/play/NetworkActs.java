@@ -1,9 +1,9 @@
 package sys.storage.harness.simulation.script.play;
 
 import java.util.List;
-import sys.storage.harness.simulation.network.Network;
-import sys.storage.harness.simulation.node.Machine;
 import sys.storage.harness.simulation.script.NetworkStep;
+import sys.storage.harness.simulation.world.network.Network;
+import sys.storage.harness.simulation.world.node.Machine;
 
 /** Carries out the steps that affect the network. */
 final class NetworkActs {

@@ -1,9 +1,9 @@
 package sys.storage.harness.simulation.script.play;
 
-import sys.storage.harness.simulation.network.NetworkOptions;
-import sys.storage.harness.simulation.node.NodeOptions;
 import sys.storage.harness.simulation.script.Option;
 import sys.storage.harness.simulation.script.Setting;
+import sys.storage.harness.simulation.world.network.NetworkOptions;
+import sys.storage.harness.simulation.world.node.NodeOptions;
 import sys.storage.raft.core.CoreOptions;
 
 /** Converts a scenario's options to the simulator's option records. */

@@ -4,8 +4,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import sys.storage.harness.simulation.invariant.Violation;
-import sys.storage.harness.simulation.network.NetworkOptions;
-import sys.storage.harness.simulation.node.Machine;
 import sys.storage.harness.simulation.script.AdminStep;
 import sys.storage.harness.simulation.script.ClientStep;
 import sys.storage.harness.simulation.script.Fact;
@@ -21,7 +19,9 @@ import sys.storage.harness.simulation.script.Printer;
 import sys.storage.harness.simulation.script.Scenario;
 import sys.storage.harness.simulation.script.Setting;
 import sys.storage.harness.simulation.script.Step;
-import sys.storage.harness.simulation.timeline.Timeline;
+import sys.storage.harness.simulation.world.network.NetworkOptions;
+import sys.storage.harness.simulation.world.node.Machine;
+import sys.storage.harness.simulation.world.timeline.Timeline;
 
 /** Carries out a scenario step by step. The invariants are checked after every event. */
 public final class Player {

@@ -1,11 +1,11 @@
 package sys.storage.harness.simulation.script.play;
 
 import java.util.Optional;
-import sys.storage.harness.simulation.cluster.SimulatedCluster;
 import sys.storage.harness.simulation.invariant.Violation;
 import sys.storage.harness.simulation.script.FlowStep;
 import sys.storage.harness.simulation.script.Printer;
 import sys.storage.harness.simulation.script.Step;
+import sys.storage.harness.simulation.world.cluster.SimulatedCluster;
 
 /** The failure of a scenario, with the failing step, the cause and the state of the cluster. */
 public final class ScenarioFailure extends RuntimeException {

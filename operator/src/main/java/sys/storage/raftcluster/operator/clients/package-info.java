@@ -1,5 +1,0 @@
-/** The clients for the Kubernetes API and for the admin API of members. */
-@NullMarked
-package sys.storage.raftcluster.operator.clients;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Builds the Secrets from which clients take their logins. */
-@NullMarked
-package sys.storage.raftcluster.operator.login;
-
-import org.jspecify.annotations.NullMarked;

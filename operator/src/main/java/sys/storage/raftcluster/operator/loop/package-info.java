@@ -1,5 +1,0 @@
-/** The reconciliation loop, which runs observe, plan, act and report for each RaftCluster. */
-@NullMarked
-package sys.storage.raftcluster.operator.loop;
-
-import org.jspecify.annotations.NullMarked;

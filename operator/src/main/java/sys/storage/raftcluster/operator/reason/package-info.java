@@ -1,5 +1,0 @@
-/** Lists every reason that a condition or an event can have, with its meaning and remedy. */
-@NullMarked
-package sys.storage.raftcluster.operator.reason;
-
-import org.jspecify.annotations.NullMarked;

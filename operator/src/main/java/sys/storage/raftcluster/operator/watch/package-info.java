@@ -1,5 +1,0 @@
-/** Holds the objects that the operator watches, each of them once and in little memory. */
-@NullMarked
-package sys.storage.raftcluster.operator.watch;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Encrypts backups and the archived log in the age format. */
-@NullMarked
-package sys.storage.raft.node.backup.encryption;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Where backups are kept: a volume, or a bucket of an S3-compatible store. */
-@NullMarked
-package sys.storage.raft.node.backup.store;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,89 @@
+package sys.storage.raft.engine.state.keyspace.history;
+
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import sys.storage.raft.engine.state.command.Key;
+import sys.storage.raft.engine.state.command.KeyValue;
+import sys.storage.raft.engine.state.command.Value;
+
+/**
+ * One change of one key, as stored in the history. A change holds the version that it replaced, not
+ * the version that it wrote. The written version is held by the key's next change, or is the key's
+ * newest version. Each value is therefore stored only once.
+ *
+ * <p>Layout, with sizes in bytes: total size (4), revision (8), position of the key's next change
+ * (8), position of its previous change (8), flags (1), key length (2), key. If the change replaced
+ * a version, that version follows: create revision (8), modification revision (8), version (8),
+ * lease (8), value.
+ *
+ * @param previous the position of the key's previous change, or {@link #NONE}. The history may
+ *     already have discarded that change
+ * @param next the position of the key's next change, or {@link #NONE}
+ * @param deletion whether the change deleted the key
+ * @param before the version that was replaced
+ */
+public record HistoryRecord(
+    long revision, long next, long previous, boolean deletion, Key key, Optional<KeyValue> before) {
+
+  public static final long NONE = -1;
+
+  static final int SIZE_BYTES = 4;
+  static final int REVISION_AT = 4;
+  static final int NEXT_AT = 12;
+  static final int PREVIOUS_AT = 20;
+
+  static final int FLAGS_AT = 28;
+  static final int KEY_LENGTH_AT = 29;
+  static final int FIXED_BYTES = 31;
+  static final int VERSION_BYTES = 32;
+  static final int DELETION = 1;
+  static final int REPLACED = 2;
+
+  byte[] encode() {
+    int size =
+        FIXED_BYTES
+            + key.bytes().length
+            + before.map(version -> VERSION_BYTES + version.value().bytes().length).orElse(0);
+    int flags = (deletion ? DELETION : 0) | (before.isPresent() ? REPLACED : 0);
+    ByteBuffer out =
+        ByteBuffer.allocate(size)
+            .putInt(size)
+            .putLong(revision)
+            .putLong(next)
+            .putLong(previous)
+            .put((byte) flags)
+            .putShort((short) key.bytes().length)
+            .put(key.bytes());
+    before.ifPresent(version ->
+        out.putLong(version.createRevision())
+            .putLong(version.modRevision())
+            .putLong(version.version())
+            .putLong(version.lease())
+            .put(version.value().bytes()));
+    return out.array();
+  }
+
+  static HistoryRecord decode(byte[] encoded) {
+    ByteBuffer in = ByteBuffer.wrap(encoded).position(REVISION_AT);
+    long revision = in.getLong();
+    long next = in.getLong();
+    long previous = in.getLong();
+    int flags = in.get();
+    byte[] keyBytes = new byte[in.getShort()];
+    in.get(keyBytes);
+    Key key = Key.of(keyBytes);
+    Optional<KeyValue> before =
+        (flags & REPLACED) == 0 ? Optional.empty() : Optional.of(readVersion(key, in));
+    return new HistoryRecord(revision, next, previous, (flags & DELETION) != 0, key, before);
+  }
+
+  private static KeyValue readVersion(Key key, ByteBuffer in) {
+    long createRevision = in.getLong();
+    long modRevision = in.getLong();
+    long version = in.getLong();
+    long lease = in.getLong();
+    byte[] value = new byte[in.remaining()];
+    in.get(value);
+    return new KeyValue(key, Value.of(value), createRevision, modRevision, version, lease);
+  }
+}

@@ -1,5 +1,0 @@
-/** The data from which a web page draws a cluster. Members and the simulator both produce it. */
-@NullMarked
-package sys.storage.raft.node.display;
-
-import org.jspecify.annotations.NullMarked;

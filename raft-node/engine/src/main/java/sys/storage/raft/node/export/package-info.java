@@ -1,8 +1,0 @@
-/**
- * A member's side of backups. A member serves its newest snapshot for a backup, and its committed
- * log for the archive.
- */
-@NullMarked
-package sys.storage.raft.node.export;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The rule by which clients share a limit, and the counts of what each of them holds. */
-@NullMarked
-package sys.storage.raft.node.fairness;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Keeps a member working when the operating system refuses a thread. */
-@NullMarked
-package sys.storage.raft.node.fallback;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads a state for an administrator: what fills it, what has changed, and how it was. */
-@NullMarked
-package sys.storage.raft.node.inspection;
-
-import org.jspecify.annotations.NullMarked;

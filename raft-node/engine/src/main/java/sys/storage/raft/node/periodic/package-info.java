@@ -1,5 +1,0 @@
-/** The timer that the periodic checks of a member share, so that it wakes less often. */
-@NullMarked
-package sys.storage.raft.node.periodic;
-
-import org.jspecify.annotations.NullMarked;

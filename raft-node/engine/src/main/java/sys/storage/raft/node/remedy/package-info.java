@@ -1,5 +1,0 @@
-/** The advice in a member's messages that differs with and without the operator. */
-@NullMarked
-package sys.storage.raft.node.remedy;
-
-import org.jspecify.annotations.NullMarked;

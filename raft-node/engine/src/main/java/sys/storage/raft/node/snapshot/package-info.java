@@ -1,8 +1,0 @@
-/**
- * Writes, receives and checks snapshot files, and reads them back in chunks. The state machine
- * defines the format of the body.
- */
-@NullMarked
-package sys.storage.raft.node.snapshot;
-
-import org.jspecify.annotations.NullMarked;

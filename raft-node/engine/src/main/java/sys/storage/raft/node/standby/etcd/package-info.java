@@ -1,8 +1,0 @@
-/**
- * How a standby follows an etcd, and takes its place. The README of this module describes the
- * steps.
- */
-@NullMarked
-package sys.storage.raft.node.standby.etcd;
-
-import org.jspecify.annotations.NullMarked;

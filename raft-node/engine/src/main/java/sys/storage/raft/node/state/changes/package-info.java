@@ -1,5 +1,0 @@
-/** Reads the history for watches, and wakes the watches whose keys have changed. */
-@NullMarked
-package sys.storage.raft.node.state.changes;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The semantics of etcd's requests: ranges, transactions, their cost and their permissions. */
-@NullMarked
-package sys.storage.raft.node.state.etcd;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Executes log entries, according to the role of the cluster and at most once for each client. */
-@NullMarked
-package sys.storage.raft.node.state.execution;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The changes of recent revisions, their limits, and the readers that still need them. */
-@NullMarked
-package sys.storage.raft.node.state.history;
-
-import org.jspecify.annotations.NullMarked;

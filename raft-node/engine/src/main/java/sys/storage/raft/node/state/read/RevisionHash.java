@@ -1,4 +1,0 @@
-package sys.storage.raft.node.state.read;
-
-/** The hash of the keys and their revision, read together so that no write falls between them. */
-public record RevisionHash(long hash, long revision) {}

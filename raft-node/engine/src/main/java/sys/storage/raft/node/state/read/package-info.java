@@ -1,5 +1,0 @@
-/** The read-only interface of the state, and reads of ranges in slices. */
-@NullMarked
-package sys.storage.raft.node.state.read;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The settings and limits of the state. Those that affect results travel in the log. */
-@NullMarked
-package sys.storage.raft.node.state.settings;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What a standby keeps beside its keys: parts of the primary's snapshot, and diverged writes. */
-@NullMarked
-package sys.storage.raft.node.state.standby;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package sys.storage.raft.engine.etcdfile;
+
+import org.jspecify.annotations.NullMarked;

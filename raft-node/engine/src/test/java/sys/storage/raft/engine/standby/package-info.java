@@ -1,0 +1,5 @@
+/** Tests of the replication between clusters. */
+@NullMarked
+package sys.storage.raft.engine.standby;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package sys.storage.raft.engine.store.watch;
+
+import org.jspecify.annotations.NullMarked;

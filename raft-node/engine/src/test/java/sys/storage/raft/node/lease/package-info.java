@@ -1,5 +1,0 @@
-/** Tests of the leader's care for leases, without a cluster. */
-@NullMarked
-package sys.storage.raft.node.lease;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The key-value API on port 8080. The routes turn HTTP requests into commands and reads, which run
- * on this member or are forwarded to the leader.
- */
-@NullMarked
-package sys.storage.raft.node.api;
-
-import org.jspecify.annotations.NullMarked;

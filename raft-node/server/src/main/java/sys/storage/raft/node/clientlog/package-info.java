@@ -1,5 +1,0 @@
-/** Logs the clients that cause load or fail to log in, in the same form for all client ports. */
-@NullMarked
-package sys.storage.raft.node.clientlog;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Decides which connections and requests may reach the routes of a port, before any login. */
-@NullMarked
-package sys.storage.raft.node.entrance;
-
-import org.jspecify.annotations.NullMarked;

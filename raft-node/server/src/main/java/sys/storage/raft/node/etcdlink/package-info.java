@@ -1,5 +1,0 @@
-/** The gRPC client with which a member follows an etcd cluster, or compares itself with one. */
-@NullMarked
-package sys.storage.raft.node.etcdlink;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What a member needs from the operating system, a container or a service manager. */
-@NullMarked
-package sys.storage.raft.node.host;
-
-import org.jspecify.annotations.NullMarked;

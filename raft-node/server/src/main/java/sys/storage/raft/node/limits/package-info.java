@@ -1,5 +1,0 @@
-/** Fits a member's memory and threads into the limits of its cgroup. */
-@NullMarked
-package sys.storage.raft.node.limits;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Checks and hashes passwords for all ports, and shares the CPU time for that among clients. */
-@NullMarked
-package sys.storage.raft.node.login;
-
-import org.jspecify.annotations.NullMarked;

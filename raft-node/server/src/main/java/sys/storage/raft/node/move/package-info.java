@@ -1,7 +1,0 @@
-/**
- * The steps of the commands that move a store from etcd, taken through the members' admin ports.
- */
-@NullMarked
-package sys.storage.raft.node.move;
-
-import org.jspecify.annotations.NullMarked;

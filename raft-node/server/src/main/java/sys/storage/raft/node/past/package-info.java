@@ -1,5 +1,0 @@
-/** Lists the changes of a prefix, and makes a prefix as it was. */
-@NullMarked
-package sys.storage.raft.node.past;
-
-import org.jspecify.annotations.NullMarked;

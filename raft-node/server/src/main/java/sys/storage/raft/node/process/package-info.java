@@ -1,8 +1,0 @@
-/**
- * A member's process from start to shutdown. {@code NodeProcess} connects the engine to the ports,
- * as the settings ask, and closes them in order.
- */
-@NullMarked
-package sys.storage.raft.node.process;
-
-import org.jspecify.annotations.NullMarked;

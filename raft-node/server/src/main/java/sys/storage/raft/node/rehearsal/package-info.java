@@ -1,8 +1,0 @@
-/**
- * Runs the code of a write, a read and a watch while the member starts. The first real request
- * would otherwise wait while the JVM initializes and links that code.
- */
-@NullMarked
-package sys.storage.raft.node.rehearsal;
-
-import org.jspecify.annotations.NullMarked;

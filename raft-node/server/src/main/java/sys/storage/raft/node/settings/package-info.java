@@ -1,8 +1,0 @@
-/**
- * The settings with which a member starts: its flags and environment variables, with their
- * defaults, spellings and limits.
- */
-@NullMarked
-package sys.storage.raft.node.settings;
-
-import org.jspecify.annotations.NullMarked;

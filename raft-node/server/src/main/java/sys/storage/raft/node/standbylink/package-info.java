@@ -1,5 +1,0 @@
-/** The HTTP connection between a standby and its primary. The logic is in {@code standby}. */
-@NullMarked
-package sys.storage.raft.node.standbylink;
-
-import org.jspecify.annotations.NullMarked;

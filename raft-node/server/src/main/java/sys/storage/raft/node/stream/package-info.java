@@ -1,5 +1,0 @@
-/** The {@code /stream} WebSocket, on which the Java client sends many operations in each frame. */
-@NullMarked
-package sys.storage.raft.node.stream;
-
-import org.jspecify.annotations.NullMarked;

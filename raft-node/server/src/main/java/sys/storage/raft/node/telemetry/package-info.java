@@ -1,5 +1,0 @@
-/** A member's Prometheus metrics and log output. Nothing here affects the member's behavior. */
-@NullMarked
-package sys.storage.raft.node.telemetry;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Creates a cluster and changes its voters where no operator runs. */
-@NullMarked
-package sys.storage.raft.node.voters;
-
-import org.jspecify.annotations.NullMarked;

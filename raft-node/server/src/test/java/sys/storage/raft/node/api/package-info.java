@@ -1,4 +1,0 @@
-@NullMarked
-package sys.storage.raft.node.api;
-
-import org.jspecify.annotations.NullMarked;

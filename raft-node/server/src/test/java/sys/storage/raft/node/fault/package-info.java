@@ -1,4 +1,0 @@
-@NullMarked
-package sys.storage.raft.node.fault;
-
-import org.jspecify.annotations.NullMarked;

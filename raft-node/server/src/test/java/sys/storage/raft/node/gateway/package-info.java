@@ -1,4 +1,0 @@
-@NullMarked
-package sys.storage.raft.node.gateway;
-
-import org.jspecify.annotations.NullMarked;

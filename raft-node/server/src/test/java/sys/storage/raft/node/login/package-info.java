@@ -1,4 +1,0 @@
-@NullMarked
-package sys.storage.raft.node.login;
-
-import org.jspecify.annotations.NullMarked;

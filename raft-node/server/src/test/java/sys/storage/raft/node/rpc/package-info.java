@@ -1,4 +1,0 @@
-@NullMarked
-package sys.storage.raft.node.rpc;
-
-import org.jspecify.annotations.NullMarked;

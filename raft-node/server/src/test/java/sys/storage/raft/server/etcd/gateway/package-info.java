@@ -1,0 +1,4 @@
+@NullMarked
+package sys.storage.raft.server.etcd.gateway;
+
+import org.jspecify.annotations.NullMarked;

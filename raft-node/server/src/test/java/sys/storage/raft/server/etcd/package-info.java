@@ -1,0 +1,4 @@
+@NullMarked
+package sys.storage.raft.server.etcd;
+
+import org.jspecify.annotations.NullMarked;

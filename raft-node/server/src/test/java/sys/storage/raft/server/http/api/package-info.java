@@ -1,0 +1,4 @@
+@NullMarked
+package sys.storage.raft.server.http.api;
+
+import org.jspecify.annotations.NullMarked;

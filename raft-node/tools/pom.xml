@@ -1,0 +1,16 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>sys.storage</groupId><artifactId>raftcluster</artifactId><version>0.6.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>raft-tools</artifactId>
+  <name>Raft node: command-line tools</name>
+  <dependencies>
+    <dependency><groupId>sys.storage</groupId><artifactId>raft-etcd-link</artifactId></dependency>
+    <dependency><groupId>sys.storage</groupId><artifactId>raft-backup</artifactId></dependency>
+    <dependency><groupId>sys.storage</groupId><artifactId>raft-picocli</artifactId></dependency>
+    <dependency><groupId>sys.storage</groupId><artifactId>fixtures</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>

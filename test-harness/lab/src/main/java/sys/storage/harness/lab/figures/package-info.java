@@ -1,5 +1,0 @@
-/** Statistics of a history (latency percentiles, throughput and pauses), and their targets. */
-@NullMarked
-package sys.storage.harness.lab.figures;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Records the clients' requests and responses, in the types and the format of the checker. */
-@NullMarked
-package sys.storage.harness.lab.history;
-
-import org.jspecify.annotations.NullMarked;

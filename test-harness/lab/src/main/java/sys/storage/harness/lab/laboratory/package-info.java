@@ -1,8 +1,0 @@
-/**
- * Starts, finds and stops the laboratory's background processes: the embedded control plane and the
- * operator. This package does not know which experiments run on them.
- */
-@NullMarked
-package sys.storage.harness.lab.laboratory;
-
-import org.jspecify.annotations.NullMarked;

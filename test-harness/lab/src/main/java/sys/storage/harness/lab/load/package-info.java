@@ -1,5 +1,0 @@
-/** Clients that write and read continuously, and record the responses. */
-@NullMarked
-package sys.storage.harness.lab.load;
-
-import org.jspecify.annotations.NullMarked;

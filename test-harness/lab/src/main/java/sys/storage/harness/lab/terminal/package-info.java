@@ -1,5 +1,0 @@
-/** Terminal output of the laboratory: colours, tables and progress lines. */
-@NullMarked
-package sys.storage.harness.lab.terminal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package sys.storage.harness.bench;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package sys.storage.harness.lab.architecture;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package sys.storage.harness.lab.authority;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Checks that everything a release has offered still exists. */
-@NullMarked
-package sys.storage.harness.lab.compatibility;
-
-import org.jspecify.annotations.NullMarked;

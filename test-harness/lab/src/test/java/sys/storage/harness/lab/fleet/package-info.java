@@ -1,5 +1,0 @@
-/** One real operator with many clusters, most of whose members are played. */
-@NullMarked
-package sys.storage.harness.lab.fleet;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package sys.storage.harness.lab.load;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Member processes on loopback addresses, without Kubernetes, that a test can kill and pause. */
-@NullMarked
-package sys.storage.harness.lab.nodes;
-
-import org.jspecify.annotations.NullMarked;

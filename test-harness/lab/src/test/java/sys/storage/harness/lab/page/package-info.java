@@ -1,5 +1,0 @@
-/** The HTML pages that the product writes, opened in a real browser. */
-@NullMarked
-package sys.storage.harness.lab.page;
-
-import org.jspecify.annotations.NullMarked;

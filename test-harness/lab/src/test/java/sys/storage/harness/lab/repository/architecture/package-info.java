@@ -1,0 +1,4 @@
+@NullMarked
+package sys.storage.harness.lab.repository.architecture;
+
+import org.jspecify.annotations.NullMarked;

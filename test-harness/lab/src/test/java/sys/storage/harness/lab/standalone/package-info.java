@@ -1,5 +1,0 @@
-/** Tests of member processes that run without an operator. */
-@NullMarked
-package sys.storage.harness.lab.standalone;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests that play a client without credentials, or another website. */
-@NullMarked
-package sys.storage.harness.lab.stranger;
-
-import org.jspecify.annotations.NullMarked;

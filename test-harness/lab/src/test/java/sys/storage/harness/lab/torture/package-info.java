@@ -1,8 +1,0 @@
-/**
- * Three nodes without Kubernetes, killed again and again: a kubelet would make a node wait longer
- * after each kill.
- */
-@NullMarked
-package sys.storage.harness.lab.torture;
-
-import org.jspecify.annotations.NullMarked;

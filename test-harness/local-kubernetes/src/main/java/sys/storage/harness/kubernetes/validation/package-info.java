@@ -1,8 +1,0 @@
-/**
- * What a document may contain, by its schema and by what the API server knows of single built-in
- * kinds; errors in the words of the real server.
- */
-@NullMarked
-package sys.storage.harness.kubernetes.validation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** All randomness of a run: one stream per purpose, derived from one seed. */
-@NullMarked
-package sys.storage.harness.simulation.choice;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Simulated members: the real core, log, recovery and snapshot store on a virtual clock. The
- * server's threads are replaced by events that run in the same order.
- */
-@NullMarked
-package sys.storage.harness.simulation.node;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Records a simulated cluster as frames that show its members, logs and majorities. */
-@NullMarked
-package sys.storage.harness.simulation.recording;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Virtual time: one deterministically ordered event queue, and a hash of all events. */
-@NullMarked
-package sys.storage.harness.simulation.timeline;
-
-import org.jspecify.annotations.NullMarked;

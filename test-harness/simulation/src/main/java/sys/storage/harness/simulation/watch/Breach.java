@@ -1,8 +1,0 @@
-package sys.storage.harness.simulation.watch;
-
-/**
- * A violated watch guarantee.
- *
- * @param text a sentence that names the watch and the revision
- */
-public record Breach(Guarantee guarantee, String text) {}

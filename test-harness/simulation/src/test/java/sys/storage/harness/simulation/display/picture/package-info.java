@@ -1,0 +1,4 @@
+@NullMarked
+package sys.storage.harness.simulation.display.picture;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package sys.storage.harness.simulation.runs.watch;
+
+import org.jspecify.annotations.NullMarked;

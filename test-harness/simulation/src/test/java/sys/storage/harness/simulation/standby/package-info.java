@@ -1,5 +1,0 @@
-/** Tests of a standby against the model of an etcd. */
-@NullMarked
-package sys.storage.harness.simulation.standby;
-
-import org.jspecify.annotations.NullMarked;

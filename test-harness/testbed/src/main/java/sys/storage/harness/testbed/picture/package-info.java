@@ -1,0 +1,5 @@
+/** Draws charts as self-contained SVG. */
+@NullMarked
+package sys.storage.harness.testbed.picture;
+
+import org.jspecify.annotations.NullMarked;
