@@ -11,10 +11,10 @@ COPY --from=jdk /opt/java/openjdk /opt/jdk
 ENV JAVA_HOME=/opt/jdk
 WORKDIR /src
 COPY . .
-RUN scripts/build && scripts/images
-RUN scripts/unpack-image target/images/raft-node.tar /raft-node && mkdir -p /member/usr/bin \
+RUN scripts/build/all && scripts/release/images
+RUN scripts/release/unpack-image target/images/raft-node.tar /raft-node && mkdir -p /member/usr/bin \
  && mv /raft-node/root/app /raft-node/root/data /member && mv /raft-node/root/usr/bin/raft-node /member/usr/bin \
- && scripts/unpack-image target/images/raft-operator.tar /raft-operator && mv /raft-operator/root/app /raft-operator/app
+ && scripts/release/unpack-image target/images/raft-operator.tar /raft-operator && mv /raft-operator/root/app /raft-operator/app
 
 # A Dockerfile cannot read the settings below from Jib's configuration. DockerfileTest compares them.
 FROM scratch AS runtime

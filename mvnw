@@ -7,7 +7,7 @@ version=3.10.3
 sha512=7d3df2acfb4fd2a6e0e2bd19509e336484cc7c205e6c26bdba4cf5656a6513ee64d97e8de0350eb484b8e905c9b4b0058b9a14086293fed788599b593a3c16ff
 root=$(cd "$(dirname "$0")" && pwd)
 "$root/bin/install-jdk"
-. "$root/scripts/java-settings"
+. "$root/scripts/run/java-settings"
 # Maven's own libraries still use what the JDK now warns of.
 MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}"
 export MAVEN_OPTS

@@ -260,7 +260,7 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.7.0</version></plugin>
         <plugin>
-          <!-- scripts/images runs Jib and chooses the base image. A module that builds an image sets jib.skip to false.
+          <!-- scripts/release/images runs Jib and chooses the base image. A module that builds an image sets jib.skip to false.
                The Dockerfile repeats the user, the environment and the entry points. -->
           <groupId>com.google.cloud.tools</groupId><artifactId>jib-maven-plugin</artifactId><version>3.5.2</version>
           <configuration>
@@ -312,9 +312,9 @@
         <configuration>
           <argLine>-Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading ${test.compilers}</argLine>
           <trimStackTrace>false</trimStackTrace>
-          <!-- Test tags. Each of long, mutants, crowd, crashes, slow, etcd and prometheus has its own make target (docs/internals/testing.md).
+          <!-- Test tags. Each of long, mutants, crowd, crashes, slow, etcd and prometheus has its own suite (docs/internals/testing.md).
                "cluster" tests start many processes, on the local test cluster or on a real one.
-               "real" tests need a real Kubernetes cluster (make e2e). "embedded" tests need the local test cluster. -->
+               "real" tests need a real Kubernetes cluster (make suite NAME=e2e). "embedded" tests need the local test cluster. -->
           <excludedGroups>${excluded.groups}</excludedGroups>
           <systemPropertyVariables>
             <project.root>${maven.multiModuleProjectDirectory}</project.root>
@@ -355,7 +355,7 @@
       </build>
     </profile>
     <profile>
-      <!-- make e2e runs only the tests of the lab module. -->
+      <!-- make suite NAME=e2e runs only the tests of the lab module. -->
       <id>e2e</id>
       <activation><property><name>e2e</name></property></activation>
       <properties><maven.test.skip>true</maven.test.skip></properties>

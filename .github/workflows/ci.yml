@@ -18,7 +18,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - id: list
-        run: echo "jobs=$(scripts/suites jobs | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
+        run: echo "jobs=$(scripts/test/suites jobs | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
 
   ci:
     needs: list

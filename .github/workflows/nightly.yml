@@ -26,6 +26,6 @@ jobs:
       - run: |
           sudo apt-get update
           sudo apt-get install -y nghttp2-client
-          scripts/equip conformance >>"$GITHUB_ENV"
-          scripts/equip test-etcd >>"$GITHUB_ENV"
-      - run: make bench-checker bench-ratis QUICK=1
+          scripts/test/equip conformance >>"$GITHUB_ENV"
+          scripts/test/equip test-etcd >>"$GITHUB_ENV"
+      - run: make suite NAME=bench-checker && make suite NAME=bench-ratis QUICK=1

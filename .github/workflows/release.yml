@@ -33,12 +33,12 @@ jobs:
           sudo apt-get install -y mmdebstrap debian-archive-keyring uidmap
           # Without root, mmdebstrap needs a user namespace, which Ubuntu restricts.
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - run: make test-dist release
+      - run: make suite NAME=test-dist && make release
       # make setup-kind would build the images again, but the test must use those that are published.
       - name: Follow the README on kind
         run: |
           kind create cluster --name raftcluster --wait 120s
-          scripts/test-install
+          scripts/test/install
       - if: failure()
         run: kubectl describe raftclusters,pods --all-namespaces
       - uses: actions/upload-artifact@v7
@@ -68,7 +68,7 @@ jobs:
       - name: Push the images and the charts
         run: |
           echo "$GH_TOKEN" | docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
-          scripts/publish target/release "ghcr.io/$GITHUB_REPOSITORY"
+          scripts/release/publish target/release "ghcr.io/$GITHUB_REPOSITORY"
       - name: Create the release
         run: |
           gh release create "$GITHUB_REF_NAME" target/release/* --verify-tag \

@@ -26,9 +26,9 @@ jobs:
       # A missing commit, as after a forced push, counts as a change of everything.
       - id: list
         run: |
-          suites=$(xargs scripts/suites list <<<"$STAGES")
+          suites=$(xargs scripts/test/suites list <<<"$STAGES")
           if git cat-file -e "$SINCE^{commit}" 2>/dev/null; then
-            reached=$(git -c core.quotePath=false diff --name-only --no-renames "$SINCE" HEAD | scripts/suites reached)
+            reached=$(git -c core.quotePath=false diff --name-only --no-renames "$SINCE" HEAD | scripts/test/suites reached)
             suites=$(grep -xF "$suites" <<<"$reached" || true)
           fi
           echo "suites=$(jq -Rnc '[inputs | select(. != "")]' <<<"$suites")" >>"$GITHUB_OUTPUT"
@@ -50,11 +50,11 @@ jobs:
         with:
           fetch-depth: 0
       - uses: ./.github/actions/prepare
-      - run: scripts/equip "$SUITE" >>"$GITHUB_ENV"
+      - run: scripts/test/equip "$SUITE" >>"$GITHUB_ENV"
         timeout-minutes: 60
       # The steps have the time limits, because a job that times out is cancelled and keeps no logs.
       - if: inputs.stages != 'random'
-        run: scripts/suites run "$SUITE"
+        run: scripts/test/suites run "$SUITE"
         timeout-minutes: 180
       # The output begins with the seed, and `make test-random SUITE=name SEED=x` repeats the run.
       - if: inputs.stages == 'random'

@@ -1,4 +1,4 @@
-# Tests that each alert fires when it should, and only then. Run with make test-monitoring.
+# Tests that each alert fires when it should, and only then. Run with make suite NAME=test-monitoring.
 rule_files: [rules.yaml]
 evaluation_interval: 1m
 tests:

@@ -1,4 +1,4 @@
-"""Measures usage, changes and rewind on one member with many keys. See make bench-usage."""
+"""Measures usage, changes and rewind on one member with many keys. See make suite NAME=bench-usage."""
 
 import base64
 import contextlib

@@ -29,7 +29,7 @@ class EtcdTests:
         prepare("go", "test", "-tags=e2e", "-vet=off", "-c", "-o", OUT / "suite", f"{MODULE}/common", cwd=PINS)
         version, source = prepare("go", "list", "-m", "-f", "{{.Version}}\n{{.Dir}}", MODULE, cwd=PINS).splitlines()
         self.source = Path(source) / "common"
-        self.programs = Path(prepare(ROOT / "scripts/build-etcd", version.removeprefix("v"), cwd=ROOT).strip())
+        self.programs = Path(prepare(ROOT / "scripts/test/build-etcd", version.removeprefix("v"), cwd=ROOT).strip())
         self.jdk = prepare(ROOT / "bin/find-jdk", cwd=ROOT).strip()
         for tool in ("etcdctl", "etcdutl"):
             (OUT / "bin" / tool).symlink_to(self.programs / tool)

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import sys.storage.raft.client.Member;
 import sys.storage.raftcluster.operator.backup.RestorePodRunner;
 
 /** One obstacle at a time, for a cluster whose backup conditions are all true. */
+@Tag("long")
 class BackupObstaclesTest {
 
   private static final Duration HOUR = Duration.ofHours(1);

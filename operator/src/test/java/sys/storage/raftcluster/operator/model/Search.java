@@ -110,7 +110,7 @@ public final class Search {
       }
     }
     throw new AssertionError(
-        "%s%nlayout: %s%nincidents: %s%nTo repeat it: make test-planner PLANNER_SEED=%d SEQUENCES=%d"
+        "%s%nlayout: %s%nincidents: %s%nTo repeat it: make suite NAME=test-planner SEED=%d SEQUENCES=%d"
             .formatted(
                 failure.getMessage(),
                 failing.layout.map(Layout::toString).orElse("one Kubernetes node"),

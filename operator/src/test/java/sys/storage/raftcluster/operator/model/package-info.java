@@ -2,10 +2,10 @@
  * A small model of the world that the operator lives in: Raft's membership, a StatefulSet with its
  * pods and claims, and the ways in which a call can go wrong. Deterministic and without time.
  *
- * <p>{@code make test-planner SEQUENCES=n} plays {@code n} random sequences of incidents on one
- * Kubernetes node, and another {@code n} on several nodes and zones. In the second kind, nodes die,
- * hang, are drained and are replaced. Volumes may be tied to a node or zone, readiness is reported
- * late, and a deleted pod may keep running.
+ * <p>{@code make suite NAME=test-planner SEQUENCES=n} plays {@code n} random sequences of incidents
+ * on one Kubernetes node, and another {@code n} on several nodes and zones. In the second kind,
+ * nodes die, hang, are drained and are replaced. Volumes may be tied to a node or zone, readiness
+ * is reported late, and a deleted pod may keep running.
  *
  * <p>{@code SafetyRules} and {@code PlacementRules} hold the rules, and {@code PlannerMutants}
  * holds the mutants. These are the main rules on node failures:

@@ -21,7 +21,10 @@ class PlannerMutantsTest {
     return PlannerMutants.all().stream();
   }
 
-  /** {@code make mutants} runs it: it takes minutes, and finds only that a check has gone blind. */
+  /**
+   * {@code make suite NAME=mutants} runs it: it takes minutes, and finds only that a check has gone
+   * blind.
+   */
   @Tag("mutants")
   @ParameterizedTest
   @MethodSource("mutants")

@@ -15,10 +15,12 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.engine.admin.export.SnapshotOffer;
 
+@Tag("long")
 class MemberAdminClientTest {
 
   private static final Duration SILENCE = Duration.ofSeconds(2);

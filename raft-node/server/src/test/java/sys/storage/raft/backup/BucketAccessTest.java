@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.backup.store.MemoryBucket;
@@ -14,6 +15,7 @@ import sys.storage.raft.server.testing.TestCluster;
 import sys.storage.raft.tls.TestAuthority;
 
 /** The ways to reach a bucket. Only a real process has its own environment variables. */
+@Tag("long")
 class BucketAccessTest {
 
   private final Path directory;

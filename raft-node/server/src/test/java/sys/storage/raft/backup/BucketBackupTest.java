@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.backup.store.MemoryBucket;
@@ -21,6 +22,7 @@ import sys.storage.raft.server.testing.Http;
 import sys.storage.raft.server.testing.TestCluster;
 
 /** Backups from real members into a bucket, while members, clocks and other users interfere. */
+@Tag("long")
 class BucketBackupTest {
 
   /** Three parts: the upload begins before the member has sent the last one. */

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.Consistency;
@@ -55,6 +56,7 @@ import sys.storage.raft.server.testing.TestCluster;
 import sys.storage.raft.server.testing.TlsFixture;
 
 /** Three members that speak nothing but TLS, with each other and with all clients. */
+@Tag("long")
 public class TlsClusterTest {
 
   private final Path root;

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.tls.TlsFiles;
@@ -22,6 +23,7 @@ import sys.storage.raft.server.testing.TlsFixture;
 import sys.storage.raft.tls.TestAuthority.Issued;
 
 /** The files of a node change while it runs. */
+@Tag("long")
 class TlsFilesTest {
 
   private final TlsFixture tls;

@@ -16,6 +16,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.patience.Patience;
@@ -39,6 +40,7 @@ import sys.storage.raft.server.testing.TestCluster;
 import sys.storage.raft.server.testing.TlsFixture;
 
 /** The common name of a client's certificate is its user; that of a member is none. */
+@Tag("long")
 class UserCertificateTest {
 
   /** The common name in all certificates of the test's authority, those of members included. */

@@ -14,12 +14,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.kubernetes.LocalKubernetes.Options;
 import sys.storage.harness.kubernetes.kubelet.ImageCatalog;
 
 /** Starting and stopping. */
+@Tag("long")
 class LocalKubernetesTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

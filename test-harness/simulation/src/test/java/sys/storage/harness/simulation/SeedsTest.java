@@ -20,6 +20,7 @@ import sys.storage.harness.simulation.runs.watch.WatchRun;
  * test is its seed, which repeats it. {@code make simulate} has more of them, and demands that they
  * meet what is rare.
  */
+@Tag("long")
 final class SeedsTest {
 
   private static final int FIXED_SEEDS = 10;
@@ -30,7 +31,6 @@ final class SeedsTest {
   private static final int STANDBYS = 20;
 
   @Test
-  @Tag("long")
   void membersThatAreSetDifferentlyExecuteTheSame() {
     var seeds = new SplittableRandom(TestSeed.VALUE);
     LongStream.concat(LongStream.rangeClosed(1, STATES), seeds.longs(STATES))
@@ -38,7 +38,6 @@ final class SeedsTest {
   }
 
   @Test
-  @Tag("long")
   void watchesKeepWhatEtcdPromises() {
     var seeds = new SplittableRandom(TestSeed.VALUE);
     LongStream.concat(LongStream.rangeClosed(1, WATCHES), seeds.longs(WATCHES))
@@ -46,7 +45,6 @@ final class SeedsTest {
   }
 
   @Test
-  @Tag("long")
   void standbysFollowAndTakeOverSafely() {
     var seeds = new SplittableRandom(TestSeed.VALUE);
     LongStream.concat(LongStream.rangeClosed(1, STANDBYS), seeds.longs(STANDBYS))

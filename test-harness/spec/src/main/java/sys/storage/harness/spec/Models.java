@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import sys.storage.raft.core.SafetyMode;
 
-/** The models that {@code make test-spec} checks. */
+/** The models that {@code make suite NAME=test-spec} checks. */
 final class Models {
 
   private static final Bounds THREE = Bounds.ofVoters(3);

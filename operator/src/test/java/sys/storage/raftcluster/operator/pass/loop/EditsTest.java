@@ -82,7 +82,7 @@ class EditsTest {
         story.chapterDuringMove();
       } catch (RuntimeException | Broken e) {
         throw new IllegalStateException(
-            "make test-edits EDITS_SEED=%d SEQUENCES=1".formatted(seed), e);
+            "make suite NAME=test-edits SEED=%d SEQUENCES=1".formatted(seed), e);
       }
     }
   }
@@ -96,7 +96,7 @@ class EditsTest {
         story.play(seed);
       } catch (RuntimeException | Broken e) {
         throw new IllegalStateException(
-            "make test-edits EDITS_SEED=%d SEQUENCES=1".formatted(seed), e);
+            "make suite NAME=test-edits SEED=%d SEQUENCES=1".formatted(seed), e);
       }
     }
     System.out.printf(
@@ -113,7 +113,7 @@ class EditsTest {
         }
       } catch (RuntimeException | AssertionError e) {
         throw new IllegalStateException(
-            "make test-edits EDITS_SEED=%d SEQUENCES=1".formatted(seed), e);
+            "make suite NAME=test-edits SEED=%d SEQUENCES=1".formatted(seed), e);
       }
     }
   }
@@ -174,7 +174,7 @@ class EditsTest {
         story.chapter();
       } catch (RuntimeException | Broken e) {
         throw new IllegalStateException(
-            "make test-edits EDITS_SEED=%d SEQUENCES=%d".formatted(seed, CHAPTERS), e);
+            "make suite NAME=test-edits SEED=%d SEQUENCES=%d".formatted(seed, CHAPTERS), e);
       }
     }
     return cluster.passes();

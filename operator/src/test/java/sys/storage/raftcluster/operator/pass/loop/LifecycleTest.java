@@ -36,7 +36,7 @@ class LifecycleTest {
         }
       } catch (RuntimeException | Broken e) {
         throw new IllegalStateException(
-            "make test-edits EDITS_SEED=%d SEQUENCES=1".formatted(seed), e);
+            "make suite NAME=test-edits SEED=%d SEQUENCES=1".formatted(seed), e);
       }
     }
   }

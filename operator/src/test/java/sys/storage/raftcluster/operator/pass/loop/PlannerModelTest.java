@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sys.storage.harness.seeds.TestSeed;
 import sys.storage.raftcluster.operator.model.Incident;
@@ -19,9 +20,10 @@ import sys.storage.raftcluster.operator.model.Sequence;
 /**
  * Whatever users, machines, networks, killers and other operators do to a cluster, in whatever
  * order: the safety rules hold at each step, and once all leave it alone it becomes what was asked
- * for last. {@code make test-planner SEQUENCES=n} runs it at length, each time with other
- * incidents.
+ * for last. {@code make suite NAME=test-planner SEQUENCES=n} runs it at length, each time with
+ * other incidents.
  */
+@Tag("long")
 class PlannerModelTest {
 
   /** So many sequences, half of them for each search, meet everything. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sys.storage.harness.model.Specs;
 import sys.storage.harness.seeds.TestSeed;
@@ -15,6 +16,7 @@ import sys.storage.raftcluster.operator.model.Syncs;
 import sys.storage.raftcluster.operator.model.World;
 
 /** Commands under a tool that applies a manifest again and again. */
+@Tag("long")
 class SyncModelTest {
 
   private static final int LIMIT = 80;

@@ -15,7 +15,7 @@ import sys.storage.raftcluster.operator.pass.act.ApiServerWrites;
 
 /**
  * A running cluster goes to TLS and back, and its members can speak with each other all the time.
- * {@code make test-edits} does it more often.
+ * {@code make suite NAME=test-edits} does it more often.
  */
 @Tag("long")
 class TlsSwitchTest {

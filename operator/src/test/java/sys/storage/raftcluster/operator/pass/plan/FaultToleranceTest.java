@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 
 /** What the status says about the places of the voters. */
+@Tag("long")
 class FaultToleranceTest {
 
   private static final String TYPE = RaftClusterStatus.FAULT_TOLERANT;

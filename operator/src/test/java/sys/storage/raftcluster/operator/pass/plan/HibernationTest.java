@@ -52,7 +52,7 @@ class HibernationTest {
         .isEqualTo(new Action.Scale(3, 5));
   }
 
-  /** Found after 24,000 sequences of {@code make test-planner}. */
+  /** Found after 24,000 sequences of {@code make suite NAME=test-planner}. */
   @Test
   void aVoterWhoseClaimWasDeletedUnderItsPodDoesNotSleep() {
     holds(new Scene().wanted(0).claimDeletedUnderPod(1), HoldReason.HIBERNATION_REFUSED);

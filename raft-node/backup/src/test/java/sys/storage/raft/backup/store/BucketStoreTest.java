@@ -10,12 +10,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sys.storage.raft.backup.store.MemoryBucket.Mishap;
 
 /** How a bucket can fail, and what the store makes of it. */
+@Tag("long")
 class BucketStoreTest implements StoreContract {
 
   private final MemoryBucket bucket = new MemoryBucket();

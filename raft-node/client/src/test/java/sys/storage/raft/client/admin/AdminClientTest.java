@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,6 +29,7 @@ import sys.storage.raft.client.UnreliableServer;
 import sys.storage.raft.client.UnreliableServer.Reaction;
 
 /** What the operator learns from nodes that die, hang, or are no nodes at all. */
+@Tag("long")
 class AdminClientTest {
 
   private static final UUID CLUSTER = UUID.fromString("11111111-2222-3333-4444-555555555555");

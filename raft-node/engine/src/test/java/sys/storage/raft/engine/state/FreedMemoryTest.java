@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.engine.state.command.Key;
@@ -26,6 +27,7 @@ import sys.storage.raft.engine.state.read.RangeQuery;
 import sys.storage.raft.engine.state.read.StateReadResult;
 
 /** Each value tells its key and has one byte repeated: whoever reads freed memory sees another. */
+@Tag("long")
 final class FreedMemoryTest {
 
   private static final int READERS = 6;

@@ -33,6 +33,7 @@ import sys.storage.raft.server.testing.LogWatch;
 import sys.storage.raft.server.testing.TestCluster;
 
 /** A volume that fills up: data is refused, deletions pass, and it heals by itself. */
+@Tag("long")
 class FullVolumeTest {
 
   private static final long VOLUME_BYTES = 24 << 20;
@@ -87,7 +88,6 @@ class FullVolumeTest {
   }
 
   @Test
-  @Tag("long")
   void writesComeBeforeTheLogThatATransferNeedsAndTheMemberSaysSo() throws Exception {
     TestNode node = bornOn(2 * VOLUME_BYTES);
     await().until(() -> putPage(node, 0).statusCode() == 200);

@@ -33,7 +33,7 @@ import sys.storage.raft.server.testing.TestCluster;
 /**
  * Sends each request of the Auth service to a real etcd and to a follower, with every combination
  * of set and unset fields. Each request meets the same accounts. The test compares the response
- * and, after a change, the accounts and who can log in. {@code make test-etcd} runs it.
+ * and, after a change, the accounts and who can log in. {@code make suite NAME=test-etcd} runs it.
  */
 @Tag("etcd")
 class AuthComparisonTest {

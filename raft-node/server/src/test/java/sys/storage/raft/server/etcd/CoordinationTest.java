@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The responses to {@link CoordinationScript} are those of etcd, at a leader and at a follower.
- * {@code make test-etcd} checks that the recorded responses are what a real etcd answers.
+ * {@code make suite NAME=test-etcd} checks that the recorded responses are what a real etcd
+ * answers.
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("long")

@@ -7,6 +7,7 @@ import static sys.storage.raft.server.testing.TestCluster.ok;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sys.storage.harness.patience.Patience;
 import sys.storage.raft.client.admin.AdminRequest;
@@ -26,6 +27,7 @@ import sys.storage.raft.server.testing.SharedCluster;
 import sys.storage.raft.server.testing.TestCluster;
 
 /** Keys end with their leases, which never end early. */
+@Tag("long")
 class EtcdLeaseTest extends SharedCluster {
 
   /** Long enough that a renewal comes in time on a busy machine. */

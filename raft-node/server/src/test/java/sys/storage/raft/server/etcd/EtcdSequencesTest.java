@@ -30,7 +30,7 @@ import sys.storage.raft.server.testing.TestCluster;
 
 /**
  * A real etcd and three members get the same random requests and must give the same answers,
- * revisions included. {@code make test-etcd ETCD_BIN=FILE} runs it.
+ * revisions included. {@code make suite NAME=test-etcd ETCD_BIN=FILE} runs it.
  */
 @Tag("etcd")
 @Timeout(value = 1, unit = TimeUnit.HOURS)

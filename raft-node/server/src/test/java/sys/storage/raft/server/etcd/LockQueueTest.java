@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.engine.store.Store;
@@ -31,6 +32,7 @@ import sys.storage.raft.server.testing.SharedCluster;
 import sys.storage.raft.server.testing.TestCluster;
 
 /** Locks and elections, in cases that {@link CoordinationScript} does not compare with etcd. */
+@Tag("long")
 class LockQueueTest extends SharedCluster {
 
   private static final long NO_LEASE = 0;

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.Answer;
@@ -27,6 +28,7 @@ import sys.storage.raft.server.testing.EtcdClient;
 import sys.storage.raft.server.testing.Inbox;
 import sys.storage.raft.server.testing.TestCluster;
 
+@Tag("long")
 class SlowLeaderTest {
 
   /**

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.Login;
@@ -23,6 +24,7 @@ import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.server.TestNode;
 
 /** What the three commands do beyond the comparisons of {@link InspectionJudgeTest}. */
+@Tag("long")
 class InspectionCommandsTest {
 
   @Test

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.Answer;
@@ -32,6 +33,7 @@ import sys.storage.raft.server.testing.Http;
 import sys.storage.raft.server.testing.TestCluster;
 
 /** Quotas and declared users, through the ports of real members. */
+@Tag("long")
 class TenantsTest {
   private static final String ROOT = new Login("root", "secret").authorization();
 

@@ -1,7 +1,4 @@
-/**
- * The subcommands {@code restore}, {@code voters} and {@code recover} of {@code raft-node}: their
- * flags, output and exit codes. The backup commands have a module of their own.
- */
+/** The subcommands of {@code raft-node}, apart from those for backups: their flags and output. */
 @NullMarked
 package sys.storage.raft.tools.command;
 

@@ -20,8 +20,8 @@ import sys.storage.harness.testbed.laboratory.Launcher;
 import sys.storage.harness.testbed.laboratory.Waiting;
 
 /**
- * An Apache Ratis cluster that runs Ratis's counter example. {@code make bench-ratis} builds the
- * programs.
+ * An Apache Ratis cluster that runs Ratis's counter example. {@code make suite NAME=bench-ratis}
+ * builds the programs.
  */
 final class RatisStore implements Store {
 

@@ -34,8 +34,8 @@
  * shorter run needs 1,000 operations. On a slow or busy machine, the run continues past its
  * duration until it meets these requirements, for at most 15 more minutes.
  *
- * <p>{@code make soak SEED=7} injects the same faults in the same order each time. {@code bin/lab
- * check --format jsonl target/soak/soak.jsonl} checks the recorded history again.
+ * <p>{@code make suite NAME=soak SEED=7} injects the same faults in the same order each time.
+ * {@code bin/lab check --format jsonl target/soak/soak.jsonl} checks the recorded history again.
  */
 @NullMarked
 package sys.storage.harness.lab.soak;

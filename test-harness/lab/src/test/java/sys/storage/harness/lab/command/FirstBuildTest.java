@@ -51,9 +51,9 @@ final class FirstBuildTest {
   @BeforeEach
   void copyScriptsAndStartMirror() throws Exception {
     Files.createDirectories(clone.resolve("bin"));
-    Files.createDirectories(clone.resolve("scripts"));
+
     try (Stream<Path> programs = Files.list(PROJECT.resolve("bin"));
-        Stream<Path> internal = Files.list(PROJECT.resolve("scripts"))) {
+        Stream<Path> internal = Files.walk(PROJECT.resolve("scripts"))) {
       Stream<Path> scripts = Stream.concat(programs, internal);
       for (Path file : Stream.concat(scripts, Stream.of(PROJECT.resolve("Makefile"))).toList()) {
         Files.copy(
@@ -116,11 +116,11 @@ final class FirstBuildTest {
 
   @Test
   void aBuildDownloadsTheJdkOnce() throws Exception {
-    Output first = run("scripts/build-step", "build");
+    Output first = run("scripts/build/step", "build");
     assertThat(first.exitCode()).as(first.text()).isZero();
     assertThat(first.text()).contains("needs a JDK 25", "downloading Eclipse Temurin");
     assertThat(run("bin/find-jdk")).isEqualTo(new Output(0, cache.resolve("jdk-25").toString()));
-    assertThat(run("scripts/build-step", "build")).isEqualTo(new Output(0, ""));
+    assertThat(run("scripts/build/step", "build")).isEqualTo(new Output(0, ""));
     assertThat(requests).singleElement().asString().matches("/jdks/OpenJDK25U-jdk_.*\\.tar\\.gz");
   }
 
@@ -176,7 +176,7 @@ final class FirstBuildTest {
 
   @Test
   void aBuildLoadsItsImagesIntoMinikubeOnlyAfterDockerEnv() throws Exception {
-    script("scripts/images", "echo built $IMAGE_TAG");
+    script("scripts/release/images", "echo built $IMAGE_TAG");
     script("programs/minikube", "echo \"called with $*\"");
     String[] build = {"make", "-s", "-o", "build", "docker-build", "tag=0.0.1"};
     assertThat(run(build)).isEqualTo(new Output(0, "built 0.0.1"));
@@ -225,7 +225,7 @@ final class FirstBuildTest {
       })
   void aFailedStepShowsItsReason(String maven) throws Exception {
     script("mvnw", maven);
-    Output output = run("scripts/build-step", "build");
+    Output output = run("scripts/build/step", "build");
     assertThat(output.exitCode()).isNotZero();
     assertThat(output.text()).containsOnlyOnce("the reason").contains("target/build.log");
   }

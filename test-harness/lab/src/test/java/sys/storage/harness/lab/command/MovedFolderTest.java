@@ -10,12 +10,14 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.kubernetes.machine.ProcessIdentity;
 import sys.storage.harness.kubernetes.machine.ProcessIdentity.Start;
 
 /** The programs in a built folder that was copied to a place whose name has a space and an é. */
+@Tag("long")
 class MovedFolderTest {
 
   private static final Path PROJECT = Path.of(System.getProperty("project.root", "../.."));
@@ -76,7 +78,7 @@ class MovedFolderTest {
   @Test
   void theProgramsRunWithTheJarsOfTheirOwnFolder() throws Exception {
     assertThat(run("bin/raft-node", "--version")).isEqualTo(new Said(0, "raft-node 0.6.0"));
-    assertThat(run("scripts/class-path", "lab").text().split(":", -1))
+    assertThat(run("scripts/run/class-path", "lab").text().split(":", -1))
         .filteredOn(entry -> entry.contains("/target/"))
         .hasSizeGreaterThan(5)
         .allMatch(entry -> entry.startsWith(folder.toString()));
@@ -123,11 +125,11 @@ class MovedFolderTest {
   void aLockOfAKilledBuildIsTakenAlsoIfAnotherProcessHasItsNumberNow() throws Exception {
     ProcessIdentity self = ProcessIdentity.of(ProcessHandle.current());
     write("target/build.lock/owner", self.pid() + " 1\n");
-    assertThat(run("scripts/build-step", "build", "--version").exitCode()).isZero();
+    assertThat(run("scripts/build/step", "build", "--version").exitCode()).isZero();
 
     if (self.start() instanceof Start.SinceBoot(long ticks, _)) {
       write("target/build.lock/owner", self.pid() + " " + ticks + "\n");
-      Said said = run("scripts/build-step", "build", "--version");
+      Said said = run("scripts/build/step", "build", "--version");
       assertThat(said.exitCode()).isEqualTo(1);
       assertThat(said.text()).contains("another build (process " + self.pid() + ")");
     }

@@ -7,10 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -27,7 +24,6 @@ class SuiteSelectionTest {
   private static final Path PROJECT = Path.of(System.getProperty("project.root", "../.."));
   private static final String COMMIT =
       "git add . && git -c user.name=test -c user.email=test@localhost commit -q --no-gpg-sign -m next";
-  private static final Pattern TEST_CLASS = Pattern.compile("[*A-Z][*A-Za-z]*Test\\b");
 
   private final Path clone;
 
@@ -43,8 +39,9 @@ class SuiteSelectionTest {
     run(
         0,
         """
-        mkdir bin scripts test-harness && echo target >.gitignore
-        for file in pom.xml bin/test-release scripts/suites scripts/exclusive test-harness/suites.txt; do cp "$0/$file" $file; done
+        mkdir -p bin scripts/test test-harness && echo target >.gitignore
+        for file in pom.xml bin/test-release scripts/test/suites scripts/test/exclusive; do cp "$0/$file" $file; done
+        sed -E 's/^  /  # /; s/^suite ([^:]*):.*/&\\n  make \\1/' "$0/test-harness/suites.txt" >test-harness/suites.txt
         git init -q\
         """);
     run(0, COMMIT);
@@ -129,37 +126,25 @@ class SuiteSelectionTest {
         .contains("test-move");
   }
 
-  /** The Makefile decides which classes a target runs, and the table must agree with it. */
-  @Test
-  void eachClassThatATargetNamesReachesThatTarget() throws Exception {
-    var missed = new ArrayList<String>();
-    int checked = 0;
-    for (String rule :
-        Files.readString(PROJECT.resolve("Makefile")).split("\n(?=[a-z0-9-]+:)", -1)) {
-      String target = rule.substring(0, Math.max(0, rule.indexOf(':')));
-      if (!rule.contains("$(TESTS)") || target.equals("test")) {
-        continue;
-      }
-      for (MatchResult name :
-          TEST_CLASS.matcher(rule.replaceAll("(?m)^#.*", "")).results().toList()) {
-        String path = "crd/src/test/java/" + name.group().replace("*", "Any") + ".java";
-        write(path, "class");
-        checked++;
-        if (run(0, "echo %s | scripts/suites reached".formatted(path))
-            .lines()
-            .noneMatch(target::equals)) {
-          missed.add(target + " runs " + name.group());
-        }
-      }
-    }
-    assertThat(checked).isGreaterThan(30);
-    assertThat(missed).isEmpty();
+  @ParameterizedTest
+  @CsvSource({
+    "TlsSwitchTest, test-edits",
+    "SomeBruteForceTest, test-checker",
+    "SomeConformanceTest, conformance",
+    "VotersCommandTest, test-traces",
+    "RealStoresTest, test-stores",
+    "EtcdctlAuthTest, test-etcd",
+    "OperatorKillTest, test-crashes"
+  })
+  void aClassReachesTheSuiteWhoseCommandsNameIt(String name, String suite) throws Exception {
+    assertThat(selectedBy("crd/src/test/java/" + name + ".java"))
+        .containsExactly("lint", "test", suite);
   }
 
   @Test
   void anUnknownPathReachesEverySuiteOfTheProduct() throws Exception {
     assertThat(selectedBy("new/file"))
-        .isEqualTo(run(0, "scripts/suites list | grep -v ^lint-").lines().toList());
+        .isEqualTo(run(0, "scripts/test/suites list | grep -v ^lint-").lines().toList());
   }
 
   @Test
@@ -188,31 +173,41 @@ class SuiteSelectionTest {
 
   @Test
   void aFreshSeedReplacesTheFixedOne() throws Exception {
-    run(0, "mkdir target && scripts/suites run test-planner 77");
+    run(0, "mkdir target && scripts/test/suites run test-planner 77");
     assertThat(run(0, "cat target/ran").strip()).isEqualTo("test-planner 5000 77");
   }
 
   @Test
-  void everyDeepTargetHasARunner() throws Exception {
-    String deep =
-        run(0, "sed -n '/^##@ Test deeply/,$s/^\\([a-z0-9-]*\\):.*## .*/\\1/p' \"$0/Makefile\"");
+  void everySuiteHasAStageOrRunsEachNight() throws Exception {
+    String described = run(0, "scripts/test/suites play | cut -d ' ' -f 1");
     String scheduled =
         run(
             0,
-            """
-            scripts/suites list && echo test-release
-            grep -ohE 'run: make [a-z -]*' "$0/.github/workflows/suites.yml" "$0/.github/workflows/nightly.yml" | xargs -n 1\
-            """);
-    assertThat(deep.lines()).hasSizeGreaterThan(25).isSubsetOf(scheduled.lines().toList());
+            "scripts/test/suites list && grep -oE 'NAME=[a-z-]*' \"$0/.github/workflows/nightly.yml\" | cut -d = -f 2");
+
+    // The benchmark of usage needs gigabytes, and runs only by hand.
+    assertThat(described.lines().filter(it -> !it.equals("bench-usage")))
+        .hasSizeGreaterThan(25)
+        .isSubsetOf(scheduled.lines().toList());
+  }
+
+  @Test
+  void aSuiteNamesTheEquipmentThatItLacks() throws Exception {
+    assertThat(
+            run(
+                2,
+                "cp \"$0/test-harness/suites.txt\" test-harness && ETCD_BIN= scripts/test/suites play test-etcd"))
+        .startsWith("test-etcd: set ETCD_BIN to etcd 3.6 or later");
   }
 
   @Test
   @EnabledOnOs(OS.LINUX)
   void aSecondSuiteWaitsForTheFirst() throws Exception {
     Process first =
-        start("scripts/exclusive scripts/exclusive sh -c 'touch first; cat; touch ended'");
+        start(
+            "scripts/test/exclusive scripts/test/exclusive sh -c 'touch first; cat; touch ended'");
     await("the first suite").until(() -> Files.exists(clone.resolve("first")));
-    Process second = start("scripts/exclusive test -f ended");
+    Process second = start("scripts/test/exclusive test -f ended");
     try (var _ = first.getOutputStream()) {
       assertThat(second.inputReader().readLine()).contains("waiting");
     }

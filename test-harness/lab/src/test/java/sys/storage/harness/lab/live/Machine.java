@@ -34,12 +34,12 @@ import java.util.stream.Stream;
  * of pods, which they find by the pod's UID in {@code /proc/PID/cgroup}. The pods must therefore
  * run on the same machine as the tests.
  *
- * <p>{@code E2E_TESTS=NodeFailuresTest,ProductionDayTest make e2e} stops, drains and replaces
- * Kubernetes nodes. These two tests need four workers in three zones, and a storage class {@code
- * node} with local volumes. The default class must offer {@code ReadWriteMany}. {@code E2E_MACHINE}
- * must also have {@code kube-node}, with the actions {@code stop}, {@code start} and {@code delete
- * NAME…}, {@code add NAME ZONE} and {@code run NAME COMMAND…}. The other tests expect a single
- * Kubernetes node.
+ * <p>{@code E2E_TESTS=NodeFailuresTest,ProductionDayTest make suite NAME=e2e} stops, drains and
+ * replaces Kubernetes nodes. These two tests need four workers in three zones, and a storage class
+ * {@code node} with local volumes. The default class must offer {@code ReadWriteMany}. {@code
+ * E2E_MACHINE} must also have {@code kube-node}, with the actions {@code stop}, {@code start} and
+ * {@code delete NAME…}, {@code add NAME ZONE} and {@code run NAME COMMAND…}. The other tests expect
+ * a single Kubernetes node.
  */
 final class Machine {
 

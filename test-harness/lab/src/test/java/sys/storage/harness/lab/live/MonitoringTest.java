@@ -113,7 +113,7 @@ class MonitoringTest {
 
   private static Process start(Laboratory laboratory, Path home, int port) throws IOException {
     var start =
-        new ProcessBuilder(ROOT.resolve("scripts/monitoring").toString())
+        new ProcessBuilder(ROOT.resolve("scripts/run/monitoring").toString())
             .redirectErrorStream(true)
             .redirectOutput(home.resolve("prometheus.log").toFile());
     start.environment().put("KUBECONFIG", laboratory.home().kubeconfig().toString());

@@ -21,9 +21,10 @@ import sys.storage.raftcluster.api.RaftCluster;
 /**
  * One operator and twenty clusters, in a namespace that then goes with all of them.
  *
- * <p>{@code E2E_TESTS=NamespaceOfClustersTest make e2e} prints the operator's memory and its load
- * on the API server. Creating a cluster takes about 20 writes. While nothing changes, the operator
- * writes nothing: it asks each leader every four seconds, and rereads the Secrets once a minute.
+ * <p>{@code E2E_TESTS=NamespaceOfClustersTest make suite NAME=e2e} prints the operator's memory and
+ * its load on the API server. Creating a cluster takes about 20 writes. While nothing changes, the
+ * operator writes nothing: it asks each leader every four seconds, and rereads the Secrets once a
+ * minute.
  */
 @Tag("real")
 @Live

@@ -33,7 +33,10 @@ import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.ReconfigStep;
 import sys.storage.raftcluster.operator.pass.plan.Action;
 
-/** A cluster that an earlier release has made goes on under this one: {@code make test-upgrade}. */
+/**
+ * A cluster that an earlier release has made goes on under this one: {@code make suite
+ * NAME=test-upgrade}.
+ */
 @Live
 @Isolated("the operator is everybody's")
 @EnabledIfSystemProperty(named = Programs.EARLIER_RELEASE, matches = ".+")

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.WebElement;
 import sys.storage.harness.lab.members.page.Browser;
 import sys.storage.harness.patience.Eventually;
 
 /** The tour, as somebody takes it who opens the page. */
+@Tag("long")
 class LivePageTest {
 
   private static final String LEFT = "[data-mode=unsafe-no-joint] ";

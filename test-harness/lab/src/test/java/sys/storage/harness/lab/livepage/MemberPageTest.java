@@ -10,6 +10,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.lab.members.page.Browser;
@@ -18,6 +19,7 @@ import sys.storage.harness.testbed.laboratory.LabHome;
 import sys.storage.harness.testbed.laboratory.LocalMembers;
 
 /** The page that each member of a real cluster answers with. */
+@Tag("long")
 class MemberPageTest {
 
   private static final Path NODE =

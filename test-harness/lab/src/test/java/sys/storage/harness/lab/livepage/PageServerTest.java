@@ -10,9 +10,11 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who gets an answer, and which. */
+@Tag("long")
 class PageServerTest {
 
   private static final String NOTHING = "{\"clicks\":[],\"until\":0}";

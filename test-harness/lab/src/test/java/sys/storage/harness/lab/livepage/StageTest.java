@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sys.storage.harness.lab.livepage.Moment.Request;
 import sys.storage.harness.lab.livepage.Stage.Cluster;
@@ -21,6 +22,7 @@ import sys.storage.raft.engine.admin.display.ClusterDisplayFrame.Member;
 import sys.storage.raft.engine.admin.display.ClusterDisplayFrame.Part;
 
 /** What becomes of clicks. */
+@Tag("long")
 class StageTest {
 
   private static final long SECOND = 1_000_000_000;

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A node that does not start is told in a condition and an event, with what to do next. */
+@Tag("long")
 final class NodeFailureApiTest {
 
   static Stream<ApiServer> servers() {

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import sys.storage.harness.patience.Eventually;
@@ -17,6 +18,7 @@ import sys.storage.harness.patience.Eventually;
  * The operator's dealings with the API server: server-side apply, status, events, deletion, and
  * silence when there is nothing to do. The image does not exist, so no node ever answers.
  */
+@Tag("long")
 final class OperatorApiTest {
 
   private static final String MISSING_IMAGE = "local/no-such-image:none";

@@ -12,12 +12,14 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import sys.storage.harness.testbed.cluster.Cluster;
 
 /** What the API server accepts as a RaftCluster, and the sentences with which it refuses others. */
+@Tag("long")
 final class ResourceApiTest {
 
   private static final ResourceDefinitionContext RAFT_CLUSTERS =

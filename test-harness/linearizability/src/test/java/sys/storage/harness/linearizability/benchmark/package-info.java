@@ -1,4 +1,4 @@
-/** How fast the checker decides; `make bench-checker` runs it. */
+/** How fast the checker decides; `make suite NAME=bench-checker` runs it. */
 @NullMarked
 package sys.storage.harness.linearizability.benchmark;
 

@@ -3,11 +3,13 @@ package sys.storage.harness.kubernetes.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sys.storage.harness.kubernetes.contract.Server.Reply;
 import sys.storage.harness.kubernetes.json.Json;
 
 /** Create, read, replace, delete; versions, generations and the status subresource. */
+@Tag("long")
 class ObjectsContractTest extends ContractTest {
 
   ObjectsContractTest(Server server) {

@@ -17,10 +17,12 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sys.storage.harness.patience.Eventually;
 
 /** Watches and informers, as the operator's client uses them. */
+@Tag("long")
 class WatchContractTest extends ContractTest {
 
   WatchContractTest(Server server) {

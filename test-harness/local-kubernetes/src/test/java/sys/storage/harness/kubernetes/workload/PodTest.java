@@ -12,11 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.kubernetes.TestCluster;
 
 /** What the kubelet does with a single pod. */
+@Tag("long")
 class PodTest {
   private final Workloads cluster = new Workloads();
 

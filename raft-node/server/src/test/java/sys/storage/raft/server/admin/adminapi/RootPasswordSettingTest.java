@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.Answer;
@@ -22,6 +23,7 @@ import sys.storage.raft.server.testing.Http;
 import sys.storage.raft.server.testing.TestCluster;
 
 /** Members that are given root's password, and no admin secret. */
+@Tag("long")
 class RootPasswordSettingTest {
 
   private static final RootPassword PASSWORD = new RootPassword("s3cret");

@@ -17,6 +17,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import sys.storage.raft.server.testing.ProxiedCluster;
 import sys.storage.raft.server.testing.TestCluster;
 
 /** What a follower's clients see while the leader changes, is frozen or is partly unreachable. */
+@Tag("long")
 class LeaderFaultsTest {
 
   enum ClientPorts {

@@ -34,6 +34,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.patience.Patience;
@@ -57,6 +58,7 @@ import sys.storage.raft.tls.TlsClusterTest;
  * The port of the etcd API for clients without gRPC, as {@code curl} speaks to it. That it says the
  * same as a real etcd, {@link GatewayComparisonTest} shows.
  */
+@Tag("long")
 class GatewayTest extends SharedCluster {
 
   private TestNode follower() {

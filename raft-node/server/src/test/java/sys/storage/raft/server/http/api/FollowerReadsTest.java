@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.client.admin.FaultRequest;
 import sys.storage.raft.client.admin.FaultRule;
@@ -24,6 +25,7 @@ import sys.storage.raft.server.testing.SharedCluster;
 import sys.storage.raft.server.testing.TestCluster;
 
 /** A follower answers reads from its own state, and still shows every write that was answered. */
+@Tag("long")
 class FollowerReadsTest extends SharedCluster {
 
   private static final String TOKEN = "test";

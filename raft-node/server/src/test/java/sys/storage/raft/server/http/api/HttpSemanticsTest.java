@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import sys.storage.raft.server.testing.Http;
 
 /** What browsers, proxies and monitors expect of any HTTP server (RFC 9110, RFC 9457). */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 class HttpSemanticsTest {
 
   private static final String WRITE = "{\"value\":\"v\"}";

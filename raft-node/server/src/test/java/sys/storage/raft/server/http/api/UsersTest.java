@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.Consistency;
@@ -47,6 +48,7 @@ import sys.storage.raft.server.testing.Http;
 import sys.storage.raft.server.testing.TestCluster;
 
 /** A cluster that asks for users does so on each way to its keys; alice may use those with a/. */
+@Tag("long")
 class UsersTest {
 
   private static final ByteString PREFIX = ByteString.copyFromUtf8("a/");

@@ -18,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.tls.TlsFiles;
@@ -30,6 +31,7 @@ import sys.storage.raft.tls.PortTls;
 import sys.storage.raft.tls.TestAuthority;
 
 /** The bounds of a port hold for connections by TLS, and for those that never get there. */
+@Tag("long")
 class TlsPortTest {
 
   static {

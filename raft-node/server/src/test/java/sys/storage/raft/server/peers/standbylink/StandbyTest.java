@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.patience.Patience;
@@ -36,6 +37,7 @@ import sys.storage.raft.server.testing.EtcdClient;
 import sys.storage.raft.server.testing.Http;
 
 /** Two clusters of real members: copying, refusals, and both kinds of promotion. */
+@Tag("long")
 class StandbyTest {
 
   private static final PrimaryAccess NOWHERE =

@@ -9,9 +9,11 @@ import java.lang.ref.Reference;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs a JVM with the options of a member, because the behavior depends on its collector. */
+@Tag("long")
 class OldGenerationTest {
 
   /** If a later JDK fails this test, {@link OldGeneration} is no longer needed. */

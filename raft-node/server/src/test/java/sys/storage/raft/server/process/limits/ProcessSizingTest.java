@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -17,6 +18,7 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.server.testing.RealNode;
 
 @EnabledOnOs(OS.LINUX)
+@Tag("long")
 class ProcessSizingTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);

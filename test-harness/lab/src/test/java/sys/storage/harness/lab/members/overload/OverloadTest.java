@@ -27,12 +27,12 @@ import sys.storage.raft.etcd.api.LeaseGrpc;
  * Runs the {@link Mix} of each seed against a new cluster. {@code overload.seeds} lists the seeds.
  * With {@code overload.duration}, such as {@code 30m}, fresh seeds run until that time is over.
  *
- * <p>{@code make test-overload} runs four fixed seeds, and {@code DURATION=30m} draws fresh ones.
- * Each seed starts three voters and a read replica with the default heap. The seed chooses the
- * data, crowds of fast and slow clients, TLS and pauses. Every route and RPC is sent at least once,
- * except those that {@code RouteTypes} lists. Some clients have deadlines below 200 ms. Even seeds
- * enable authentication, add clients with wrong passwords, and log in beside the small puts, with
- * the same time limit.
+ * <p>{@code make suite NAME=test-overload} runs four fixed seeds, and {@code DURATION=30m} draws
+ * fresh ones. Each seed starts three voters and a read replica with the default heap. The seed
+ * chooses the data, crowds of fast and slow clients, TLS and pauses. Every route and RPC is sent at
+ * least once, except those that {@code RouteTypes} lists. Some clients have deadlines below 200 ms.
+ * Even seeds enable authentication, add clients with wrong passwords, and log in beside the small
+ * puts, with the same time limit.
  *
  * <p>A member may refuse any request of this load. A seed fails if:
  *
@@ -105,7 +105,8 @@ final class OverloadTest {
     } catch (Exception | AssertionError failure) {
       report.add("FAILED");
       throw new AssertionError(
-          "%s%nRepeat it with: make test-overload SEED=%d%n%s".formatted(mix, mix.seed(), failure),
+          "%s%nRepeat it with: make suite NAME=test-overload SEED=%d%n%s"
+              .formatted(mix, mix.seed(), failure),
           failure);
     } finally {
       System.out.println(

@@ -15,11 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.patience.FreePorts;
 
 /** {@code bin/raft-node --single}, started in a folder of the user. */
+@Tag("long")
 final class SingleMemberTest {
 
   private static final String READY = "the store is ready";

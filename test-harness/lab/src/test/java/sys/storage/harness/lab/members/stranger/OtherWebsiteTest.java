@@ -10,11 +10,13 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.lab.members.page.Browser;
 
 /** A website tries to use the member of {@code make store} through its visitor's Chromium. */
+@Tag("long")
 class OtherWebsiteTest {
 
   /** Each attempt ends with what the page has learnt. {@code base} is a port without its scheme. */

@@ -22,6 +22,8 @@ final class CommandsTest {
   private static final Pattern MAKE =
       Pattern.compile("(?m)(?:^|`)(?:[A-Z_]+=\\S+ )*make ([a-z][a-z0-9-]*)");
 
+  private static final Pattern SUITE = Pattern.compile("suite NAME=([a-z][a-z0-9-]+)");
+
   @Test
   void everyTargetInTheDocumentsHasARecipe() throws IOException, InterruptedException {
     Set<String> targets = targets();
@@ -29,6 +31,18 @@ final class CommandsTest {
     for (String target : targets) {
       assertThat(recipe(target)).as("make -n " + target).isNotBlank().doesNotContain("Nothing to");
     }
+  }
+
+  @Test
+  void everySuiteInTheDocumentsExists() throws IOException {
+    String table = Files.readString(ROOT.resolve("test-harness/suites.txt"));
+
+    assertThat(
+            LinksTest.documents().stream()
+                .flatMap(document -> SUITE.matcher(text(document)).results())
+                .map(result -> result.group(1)))
+        .hasSizeGreaterThan(10)
+        .allMatch(name -> table.contains("\nsuite " + name + ":"));
   }
 
   private static Set<String> targets() throws IOException {

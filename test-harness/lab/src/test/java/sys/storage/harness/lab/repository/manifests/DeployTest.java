@@ -34,10 +34,10 @@ class DeployTest {
 
   @BeforeEach
   void copyTheScript() throws IOException {
-    for (String directory : List.of("scripts", "tools", "target/images", "manifests")) {
+    for (String directory : List.of("scripts/run", "tools", "target/images", "manifests")) {
       Files.createDirectories(folder.resolve(directory));
     }
-    Files.copy(ROOT.resolve("scripts/deploy"), folder.resolve("scripts/deploy"));
+    Files.copy(ROOT.resolve("scripts/run/deploy"), folder.resolve("scripts/run/deploy"));
     Files.writeString(folder.resolve("cluster.yaml"), "image: local/raft-node:latest\n");
     tool("docker", "exit 1");
   }
@@ -260,7 +260,7 @@ class DeployTest {
   /** Exit code and output. */
   private String deploy(String path, String what) throws Exception {
     var builder =
-        new ProcessBuilder("/bin/sh", folder.resolve("scripts/deploy").toString(), what)
+        new ProcessBuilder("/bin/sh", folder.resolve("scripts/run/deploy").toString(), what)
             .redirectErrorStream(true);
     builder.environment().put("PATH", path);
     builder.environment().put("IMAGE_TAG", tag);

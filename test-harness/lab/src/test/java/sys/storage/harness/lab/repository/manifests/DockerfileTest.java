@@ -38,7 +38,7 @@ class DockerfileTest {
             .results()
             .map(variable -> "ENV " + variable.group(1) + "=" + variable.group(2))
             .toList();
-    String path = "ENV " + find("scripts/base-image", "\"(PATH=.*?)\"");
+    String path = "ENV " + find("scripts/release/base-image", "\"(PATH=.*?)\"");
     assertThat(stage("scratch AS runtime"))
         .contains(path)
         .filteredOn(line -> line.startsWith("ENV ") && !line.equals(path))

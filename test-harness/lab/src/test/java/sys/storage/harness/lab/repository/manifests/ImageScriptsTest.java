@@ -64,7 +64,7 @@ class ImageScriptsTest {
         echo 'JAVA_VERSION="25"' >jdk/release
         echo 'include redhat/crypto-policies.properties' >jdk/conf/security/java.security
         echo 'keystore.type=pkcs12' >jdk/conf/security/java.security.upstream
-        RAFT_JAVA_HOME=$PWD/jdk scripts/link-runtime linked
+        RAFT_JAVA_HOME=$PWD/jdk scripts/release/link-runtime linked
         """;
     assertThat(shell(link)).startsWith("0 ");
     assertThat(folder.resolve("linked/conf/security/java.security"))
@@ -112,7 +112,7 @@ class ImageScriptsTest {
         mkdir base/etc top/etc base/app
         touch base/etc/kept base/etc/gone top/etc/.wh.gone base/app/old top/app/.wh..wh..opq
         """;
-    assertThat(shell(layers + PACK + "scripts/unpack-image image.tar out")).isEqualTo("0 ");
+    assertThat(shell(layers + PACK + "scripts/release/unpack-image image.tar out")).isEqualTo("0 ");
     assertThat(shell("cd out/root; find app etc -type f"))
         .isEqualTo("0 app/jib-classpath-file\netc/kept\n");
   }
@@ -129,7 +129,7 @@ class ImageScriptsTest {
         echo 'libz.so.1 pkg:conda/libzlib@1.3.1' >top/opt/java/legal/copied-libraries
         printf '{\\n  "components" : [\\n{"purl":"maven"}],\\n  "dependencies" : [\\n{}]}' >bom.json
         """;
-    assertThat(shell(layers + PACK + "scripts/image-sbom bom.json image.tar >all.json"))
+    assertThat(shell(layers + PACK + "scripts/release/image-sbom bom.json image.tar >all.json"))
         .isEqualTo("0 ");
     JsonNode sbom = new ObjectMapper().readTree(folder.resolve("all.json").toFile());
     assertThat(sbom.get("components").findValuesAsText("purl"))

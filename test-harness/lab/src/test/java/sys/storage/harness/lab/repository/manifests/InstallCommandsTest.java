@@ -68,21 +68,21 @@ class InstallCommandsTest {
         touch raft-node/server/src/main/image/jvm.options
         echo production >context
         """);
-    for (String step : List.of("scripts/build", "bin/start-cache", "bin/check-image")) {
+    for (String step : List.of("scripts/build/all", "bin/start-cache", "bin/check-image")) {
       script(step, "true");
     }
     script(
-        "scripts/base-image",
+        "scripts/release/base-image",
         """
         echo '[{"Config":"config.json"}]' >manifest.json
         echo '{"config":{}}' >config.json
         tar -cf "$1" manifest.json config.json\
         """);
-    script("scripts/link-runtime", "mkdir -p \"$1\"; touch \"$1/release\"");
+    script("scripts/release/link-runtime", "mkdir -p \"$1\"; touch \"$1/release\"");
     script(
-        "scripts/unpack-image",
+        "scripts/release/unpack-image",
         "mkdir -p \"$2/root/app\"; touch \"$2/root/app/jib-classpath-file\"");
-    script("scripts/build-step", JIB);
+    script("scripts/build/step", JIB);
     script("tools/kubectl", KUBECTL);
     for (String tool : List.of("minikube", "docker", "skopeo", "helm")) {
       script("tools/" + tool, "echo \"" + tool + " $*\"");
@@ -169,7 +169,7 @@ class InstallCommandsTest {
   @Test
   void aPublishedReleaseNamesOnlyItsOwnImages() throws Exception {
     String image = "example.com/team/raft-node:1.2.3";
-    assertThat(succeed(RELEASE + "scripts/publish out example.com/Team"))
+    assertThat(succeed(RELEASE + "scripts/release/publish out example.com/Team"))
         .containsSubsequence(
             "--dest-tls-verify=true docker-archive:raft-node-1.2.3-linux-arm64.tar",
             "--insecure=false %s %s-amd64 %s-arm64".formatted(image, image, image),
@@ -195,7 +195,8 @@ class InstallCommandsTest {
   void nothingIsPublishedWhileAnArchitectureIsMissing() throws Exception {
     assertThat(
             succeed(
-                RELEASE + "rm out/raft-operator-*-arm64.tar; ! scripts/publish out example.com"))
+                RELEASE
+                    + "rm out/raft-operator-*-arm64.tar; ! scripts/release/publish out example.com"))
         .contains("run make release on arm64")
         .doesNotContain("skopeo");
   }
