@@ -9,15 +9,10 @@ public record AuthSpec(
         PasswordSecret rootPasswordSecret) {
 
   /** The operator leaves authentication to the user. */
-  public static final AuthSpec NONE = new AuthSpec();
+  public static final AuthSpec NONE = new AuthSpec(PasswordSecret.NONE);
 
   public AuthSpec {
     rootPasswordSecret = rootPasswordSecret == null ? PasswordSecret.NONE : rootPasswordSecret;
-  }
-
-  /** The value of an absent field. */
-  public AuthSpec() {
-    this(PasswordSecret.NONE);
   }
 
   /** Whether the field is present. */

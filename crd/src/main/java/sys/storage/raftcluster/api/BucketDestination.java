@@ -38,7 +38,8 @@ public record BucketDestination(
         boolean virtualHosted) {
 
   /** What is not written: the field is absent. */
-  public static final BucketDestination NONE = new BucketDestination();
+  public static final BucketDestination NONE =
+      new BucketDestination("", "", "", "us-east-1", "", "", false);
 
   public BucketDestination {
     bucket = bucket == null ? "" : bucket;
@@ -47,10 +48,5 @@ public record BucketDestination(
     region = region == null ? "us-east-1" : region;
     credentialsSecret = credentialsSecret == null ? "" : credentialsSecret;
     serviceAccountName = serviceAccountName == null ? "" : serviceAccountName;
-  }
-
-  /** What is not written. */
-  public BucketDestination() {
-    this("", "", "", "us-east-1", "", "", false);
   }
 }

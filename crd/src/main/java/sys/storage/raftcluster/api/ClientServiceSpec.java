@@ -24,7 +24,8 @@ public record ClientServiceSpec(
         boolean behindGateway) {
 
   /** A Service that only pods can reach. */
-  public static final ClientServiceSpec DEFAULTS = new ClientServiceSpec();
+  public static final ClientServiceSpec DEFAULTS =
+      new ClientServiceSpec(ServiceType.CLUSTER_IP, Map.of(), false);
 
   public ClientServiceSpec {
     type = type == null ? ServiceType.CLUSTER_IP : type;
@@ -32,10 +33,5 @@ public record ClientServiceSpec(
         annotations == null
             ? Map.of()
             : Collections.unmodifiableSortedMap(new TreeMap<>(annotations));
-  }
-
-  /** The value of an absent field. */
-  public ClientServiceSpec() {
-    this(ServiceType.CLUSTER_IP, Map.of(), false);
   }
 }

@@ -19,15 +19,10 @@ public record PasswordSecret(
   private static final String DEFAULT_KEY = "password";
 
   /** No Secret is named. */
-  public static final PasswordSecret NONE = new PasswordSecret();
+  public static final PasswordSecret NONE = new PasswordSecret("", DEFAULT_KEY);
 
   public PasswordSecret {
     name = name == null ? "" : name;
     key = key == null ? DEFAULT_KEY : key;
-  }
-
-  /** The value of an absent field. */
-  public PasswordSecret() {
-    this("", DEFAULT_KEY);
   }
 }

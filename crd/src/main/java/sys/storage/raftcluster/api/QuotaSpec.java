@@ -18,9 +18,4 @@ public record QuotaSpec(
   public QuotaSpec {
     bytes = bytes == null ? "" : bytes;
   }
-
-  /** The value of an absent field. */
-  public QuotaSpec() {
-    this(0, "");
-  }
 }

@@ -55,7 +55,8 @@ public record RestoreSpec(
         long revision) {
 
   /** What is not written: the field is absent. */
-  public static final RestoreSpec NONE = new RestoreSpec();
+  public static final RestoreSpec NONE =
+      new RestoreSpec("", "", DestinationSpec.NONE, "", "", 0, 0);
 
   public RestoreSpec {
     cluster = cluster == null ? "" : cluster;
@@ -63,11 +64,6 @@ public record RestoreSpec(
     destination = destination == null ? DestinationSpec.NONE : destination;
     name = name == null ? "" : name;
     time = time == null ? "" : time;
-  }
-
-  /** What is not written. */
-  public RestoreSpec() {
-    this("", "", DestinationSpec.NONE, "", "", 0, 0);
   }
 
   /** Whether the field is there. */

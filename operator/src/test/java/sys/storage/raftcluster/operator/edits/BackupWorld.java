@@ -27,6 +27,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sys.storage.harness.fixtures.NodeStatusBuilder;
+import sys.storage.harness.fixtures.Statuses;
 import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.harness.kubernetes.json.Meta;
 import sys.storage.raft.client.ConfigurationView;
@@ -375,7 +376,8 @@ final class BackupWorld {
             .archived
             .filter(it -> featureLevel >= 10 && it.folder().equals(folder()))
             .map(it ->
-                member.with(
+                Statuses.withArchive(
+                    member,
                     new NodeStatus.Archive(
                         it.archiver(),
                         it.until().toString(),

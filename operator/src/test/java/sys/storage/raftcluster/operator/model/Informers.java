@@ -17,6 +17,7 @@ import sys.storage.raftcluster.operator.pass.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.pass.observe.ObservedPod;
 import sys.storage.raftcluster.operator.pass.observe.ObservedPrimary;
 import sys.storage.raftcluster.operator.pass.observe.ObservedRollout;
+import sys.storage.raftcluster.operator.pass.observe.ObservedStorage;
 import sys.storage.raftcluster.operator.pass.observe.ObservedTls;
 import sys.storage.raftcluster.operator.pass.observe.ObservedTopology;
 import sys.storage.raftcluster.operator.pass.observe.ObservedVolume;
@@ -77,7 +78,12 @@ final class Informers {
 
   KubernetesObjects objects() {
     return new KubernetesObjects(
-            workload(), pods(), staleClaims.orElseGet(this::claims), Collections.emptySortedMap())
+            workload(),
+            pods(),
+            staleClaims.orElseGet(this::claims),
+            Collections.emptySortedMap(),
+            ObservedTopology.UNKNOWN,
+            ObservedStorage.UNKNOWN)
         .with(
             world.storage.observed(
                 staleClaims.isPresent() ? staleRequests : world.storage.requests()))

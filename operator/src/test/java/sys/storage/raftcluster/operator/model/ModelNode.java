@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Supplier;
+import sys.storage.harness.fixtures.Statuses;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Member;
@@ -51,7 +52,8 @@ final class ModelNode implements AdminApi, StandbyApi {
       world.rules.looked();
     }
     NodeStatus status = leads ? leader(disk) : follower(disk);
-    return new Answer.Ok<>(status.withLimitProblem(pod.limitProblem));
+    return new Answer.Ok<>(
+        pod.limitProblem.isEmpty() ? status : Statuses.withLimitProblem(status, pod.limitProblem));
   }
 
   private NodeStatus leader(Disk disk) {
@@ -113,7 +115,7 @@ final class ModelNode implements AdminApi, StandbyApi {
                 new NodeStatus.FeatureLevel(world.standby.etcd ? 12 : 7, FeatureLevel.HIGHEST)),
             Optional.empty(),
             Optional.ofNullable(world.tls.get(ordinal))
-                .map(mode -> new NodeStatus.Tls(mode, "2027-01-01T00:00:00Z")),
+                .map(mode -> new NodeStatus.Tls(mode, "2027-01-01T00:00:00Z", Optional.empty())),
             Optional.empty(),
             world.standby.status(disk),
             Optional.empty(),
@@ -123,7 +125,7 @@ final class ModelNode implements AdminApi, StandbyApi {
             Optional.empty(),
             Optional.empty(),
             Optional.empty());
-    return world.storage.dataBytes.map(status::withStateBytes).orElse(status);
+    return world.storage.dataBytes.map(it -> Statuses.withStateBytes(status, it)).orElse(status);
   }
 
   @Override

@@ -22,7 +22,8 @@ class PrefixWarningsTest {
     List<PrefixSpec> specs =
         Stream.of(prefixes.split(" "))
             .map(it -> (it + "=READ_WRITE").split("=", -1))
-            .map(it -> new PrefixSpec(it[0], PrefixSpec.Access.valueOf(it[1]), new QuotaSpec()))
+            .map(
+                it -> new PrefixSpec(it[0], PrefixSpec.Access.valueOf(it[1]), new QuotaSpec(0, "")))
             .toList();
     user.setSpec(
         new RaftUserSpec(

@@ -79,7 +79,7 @@ class JvmMemoryBudgetTest {
             JvmMemoryBudget.jvmOptions(
                 List.of(fromConfigMap, variable("RAFT_DIRECT_MEMORY", "134217728b"))))
         .extracting(EnvVar::getValue)
-        .containsExactly("@/app/jvm.options");
+        .containsExactly("@/app/jvm.options -XX:MaxDirectMemorySize=131072k");
   }
 
   @Test

@@ -22,18 +22,7 @@ public sealed interface Event {
    * @param lateNanos how late this turn began for lack of CPU time; messages from peers are then
    *     late as well
    */
-  record Tick(long nowNanos, long wallNanos, long lateNanos) implements Event {
-
-    /** A tick that is not late. */
-    public Tick(long nowNanos, long wallNanos) {
-      this(nowNanos, wallNanos, 0);
-    }
-
-    /** A tick for a machine that is never suspended, so that both clocks agree. */
-    public Tick(long nowNanos) {
-      this(nowNanos, nowNanos);
-    }
-  }
+  record Tick(long nowNanos, long wallNanos, long lateNanos) implements Event {}
 
   record Received(Message message) implements Event {}
 

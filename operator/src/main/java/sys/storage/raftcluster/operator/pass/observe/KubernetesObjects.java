@@ -63,15 +63,6 @@ public record KubernetesObjects(
 
   private static final String REVISION = "controller-revision-hash";
 
-  /** The objects of a cluster whose Kubernetes nodes are unknown. */
-  public KubernetesObjects(
-      ObservedWorkload workload,
-      SortedMap<Integer, ObservedPod> pods,
-      SortedMap<Integer, ObservedClaim> claims,
-      SortedMap<Integer, ObservedPod> readReplicas) {
-    this(workload, pods, claims, readReplicas, ObservedTopology.UNKNOWN, ObservedStorage.UNKNOWN);
-  }
-
   public KubernetesObjects with(ObservedTopology other) {
     return new KubernetesObjects(workload, pods, claims, readReplicas, other, storage);
   }
@@ -138,7 +129,9 @@ public record KubernetesObjects(
             statefulSet(pieces, ManagedObject.READ_REPLICAS),
             all,
             podEvents,
-            now));
+            now),
+        ObservedTopology.UNKNOWN,
+        ObservedStorage.UNKNOWN);
   }
 
   private static Optional<StatefulSet> statefulSet(

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import sys.storage.harness.fixtures.Statuses;
 import sys.storage.harness.model.Specs;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
@@ -37,7 +38,7 @@ class AuthenticationTest {
 
   private static LookupResult<NodeStatus> with(
       LookupResult<NodeStatus> node, Optional<NodeStatus.Auth> auth) {
-    return new LookupResult.Value<>(node.asOptional().orElseThrow().withAuth(auth));
+    return new LookupResult.Value<>(Statuses.withAuth(node.asOptional().orElseThrow(), auth));
   }
 
   private Observation observe(Observation seen, Optional<NodeStatus.Auth> leader) {

@@ -22,6 +22,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import sys.storage.harness.fixtures.Statuses;
 import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.admin.NodeStatus;
@@ -447,8 +448,10 @@ final class Scene extends Wishes {
     LookupResult<NodeStatus> seenLeader = new LookupResult.Unreachable<>("no node leads");
     if (hasLeader) {
       NodeStatus status =
-          answer(member(leader), NodeStatus.ACTIVE, Optional.of(led), peers(), NodeStatus.LEADER)
-              .withTransfers(transfers);
+          Statuses.withTransfers(
+              answer(
+                  member(leader), NodeStatus.ACTIVE, Optional.of(led), peers(), NodeStatus.LEADER),
+              transfers);
       answers.put(leader, new LookupResult.Value<>(status));
       seenLeader = new LookupResult.Value<>(status);
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import sys.storage.harness.fixtures.Statuses;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.client.admin.StandbyStatus;
@@ -189,7 +190,8 @@ final class StandbyScene {
     }
     Optional<String> version = Optional.ofNullable(stored.get(it.member().name()));
     return new LookupResult.Value<>(
-        new NodeStatus(
+        Statuses.withStandby(
+            new NodeStatus(
                 it.member(),
                 it.state(),
                 it.clusterId(),
@@ -219,10 +221,9 @@ final class StandbyScene {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty())
-            .with(
-                new StandbyStatus(
-                    role, roleVersion, roleVersion / 2, version, copying, promotion, diverged)));
+                Optional.empty()),
+            new StandbyStatus(
+                role, roleVersion, roleVersion / 2, version, copying, promotion, diverged)));
   }
 
   StandbyScene switchedFromEtcd() {

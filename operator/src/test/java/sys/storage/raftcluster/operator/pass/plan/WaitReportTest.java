@@ -220,7 +220,7 @@ class WaitReportTest {
     report(new Scene().desired(), settled(Map.of("tls", tls), Map.of("tls", Optional.of(loaded))));
     assertThat(condition("UpToDate")).startsWith(expected);
 
-    var earlierRelease = new NodeStatus.Tls(loaded.mode(), loaded.notAfter());
+    var earlierRelease = new NodeStatus.Tls(loaded.mode(), loaded.notAfter(), Optional.empty());
     report(
         new Scene().desired(),
         settled(Map.of("tls", tls), Map.of("tls", Optional.of(earlierRelease))));

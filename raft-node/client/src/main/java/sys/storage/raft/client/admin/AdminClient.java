@@ -217,11 +217,6 @@ public final class AdminClient implements AdminApi, AuthApi, StandbyApi, EtcdMov
     return post("faults", request, FaultReport.class, 0);
   }
 
-  /** Removes the faults of a token. Does nothing if the token has none. */
-  public Answer<FaultReport> removeFaults(String token) {
-    return send(request("/admin/faults/" + token).DELETE().build(), timeout, FaultReport.class);
-  }
-
   /** Removes all faults. */
   public Answer<FaultReport> removeAllFaults() {
     return send(request("/admin/faults").DELETE().build(), timeout, FaultReport.class);

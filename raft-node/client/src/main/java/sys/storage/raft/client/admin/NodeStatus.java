@@ -6,7 +6,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Consumer;
 import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Member;
 
@@ -81,102 +80,6 @@ public record NodeStatus(
     Optional<Long> stateBytes,
     Optional<Auth> auth) {
 
-  /** Returns this status with the member's problem with the limits of its cgroup. */
-  public NodeStatus withLimitProblem(Optional<String> problem) {
-    return changed(it -> it.limitProblem = problem);
-  }
-
-  /** Returns this status with the member's problems with its ports and files. */
-  public NodeStatus withProblems(Optional<String> portProblem, Optional<String> fileProblem) {
-    return changed(it -> {
-      it.portProblem = portProblem;
-      it.fileProblem = fileProblem;
-    });
-  }
-
-  /** Returns this status with the progress that a log archiver has reported. */
-  public NodeStatus with(Archive progress) {
-    return changed(it -> it.archive = Optional.of(progress));
-  }
-
-  /** Returns this status with the cluster's role as a primary or a standby. */
-  public NodeStatus with(StandbyStatus status) {
-    return changed(it ->
-        it.standby =
-            status.equals(StandbyStatus.ORDINARY) ? Optional.empty() : Optional.of(status));
-  }
-
-  /** Returns this status with the snapshots that the member is sending. */
-  public NodeStatus withTransfers(List<TransferStatus> sent) {
-    return changed(
-        it -> it.transfers = sent.isEmpty() ? Optional.empty() : Optional.of(List.copyOf(sent)));
-  }
-
-  /** Returns this status with the memory that the data takes. */
-  public NodeStatus withStateBytes(long bytes) {
-    return changed(it -> it.stateBytes = Optional.of(bytes));
-  }
-
-  /** Returns this status with the state of authentication. */
-  public NodeStatus withAuth(Optional<Auth> other) {
-    return changed(it -> it.auth = other);
-  }
-
-  private NodeStatus changed(Consumer<Builder> change) {
-    var builder = new Builder();
-    change.accept(builder);
-    return builder.build();
-  }
-
-  /**
-   * Holds the components that are set after the construction, so that a new one needs no further
-   * copy of the whole list.
-   */
-  private final class Builder {
-    private Optional<StandbyStatus> standby = standby();
-    private Optional<Archive> archive = archive();
-    private Optional<String> portProblem = portProblem();
-    private Optional<String> fileProblem = fileProblem();
-    private Optional<String> limitProblem = limitProblem();
-    private Optional<List<TransferStatus>> transfers = transfers();
-    private Optional<Long> stateBytes = stateBytes();
-    private Optional<Auth> auth = auth();
-
-    NodeStatus build() {
-      return new NodeStatus(
-          member,
-          state,
-          clusterId,
-          role,
-          term,
-          leader,
-          configuration,
-          operatorEpoch,
-          commitIndex,
-          appliedIndex,
-          durableIndex,
-          lastIndex,
-          lastTerm,
-          snapshotIndex,
-          revision,
-          peers,
-          mode,
-          violations,
-          featureLevel,
-          full,
-          tls,
-          copy,
-          standby,
-          archive,
-          portProblem,
-          fileProblem,
-          limitProblem,
-          transfers,
-          stateBytes,
-          auth);
-    }
-  }
-
   /** Returns the snapshot that this leader is sending to a member, if any. */
   public Optional<TransferStatus> transferTo(Member receiver) {
     return transfers.orElse(List.of()).stream()
@@ -228,12 +131,7 @@ public record NodeStatus(
    * @param digest identifies the certificates in use, and whether clients need one; absent up to
    *     release 0.3.0
    */
-  public record Tls(String mode, String notAfter, Optional<String> digest) {
-    /** Creates a status without a digest. */
-    public Tls(String mode, String notAfter) {
-      this(mode, notAfter, Optional.empty());
-    }
-  }
+  public record Tls(String mode, String notAfter, Optional<String> digest) {}
 
   /**
    * The locations of copied data and of the original.

@@ -15,18 +15,21 @@ public final class Durations {
 
   private Durations() {}
 
-  /** Returns empty if the text is malformed, finer than a nanosecond or longer than 292 years. */
+  /** Returns empty if the text is malformed, finer than a nanosecond or too long for Java. */
   public static Optional<Duration> parse(String text) {
-    String parts = text.toLowerCase(Locale.ROOT);
+    String parts = text.toLowerCase(Locale.ROOT).replaceFirst("^-", "");
     if (!PART.matcher(parts).replaceAll("").isEmpty()) {
       return Optional.empty();
     }
-    return PART.matcher(parts)
-        .results()
-        .map(Durations::nanos)
-        .reduce(BigDecimal::add)
-        .filter(it -> it.compareTo(BigDecimal.valueOf(it.longValue())) == 0)
-        .map(it -> Duration.ofNanos(it.longValue()));
+    try {
+      return PART.matcher(parts)
+          .results()
+          .map(Durations::part)
+          .reduce(Duration::plus)
+          .map(it -> text.startsWith("-") ? it.negated() : it);
+    } catch (ArithmeticException e) {
+      return Optional.empty();
+    }
   }
 
   /** Tells the user that {@link #parse} does not take a text. */
@@ -34,7 +37,7 @@ public final class Durations {
     return "'%s' is not a duration such as 500ms, 30s, 5m or 1h".formatted(text);
   }
 
-  private static BigDecimal nanos(MatchResult part) {
+  private static Duration part(MatchResult part) {
     ChronoUnit unit =
         switch (part.group(2)) {
           case "ns" -> ChronoUnit.NANOS;
@@ -44,6 +47,10 @@ public final class Durations {
           case "m" -> ChronoUnit.MINUTES;
           default -> ChronoUnit.HOURS;
         };
-    return new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit.getDuration().toNanos()));
+    BigDecimal seconds =
+        new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit.getDuration().toNanos(), 9));
+    return Duration.ofSeconds(
+        seconds.toBigInteger().longValueExact(),
+        seconds.remainder(BigDecimal.ONE).movePointRight(9).longValueExact());
   }
 }

@@ -17,14 +17,15 @@ class DurationsTest {
     "30S, PT30S",
     "50us, PT0.00005S",
     "7ns, PT0.000000007S",
-    "0s, PT0S"
+    "0s, PT0S",
+    "-5s, PT-5S"
   })
   void theSpellingsOfGoAreRead(String text, Duration meant) {
     assertThat(Durations.parse(text)).contains(meant);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "30", "s", "-5s", "1d", "5 s", "1h30", "0.5ns", "9999999999h"})
+  @ValueSource(strings = {"", "30", "s", "-", "1d", "5 s", "1h30", "0.5ns", "9999999999999999h"})
   void anythingElseIsRefused(String text) {
     assertThat(Durations.parse(text)).isEmpty();
   }

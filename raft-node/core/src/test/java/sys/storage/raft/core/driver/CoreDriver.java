@@ -117,7 +117,7 @@ public final class CoreDriver {
 
   /** One turn, with the present time. */
   public Effects step(Event... events) {
-    return turn(new Event.Tick(nowNanos, nowNanos + wallAheadNanos), events);
+    return turn(new Event.Tick(nowNanos, nowNanos + wallAheadNanos, 0), events);
   }
 
   private Effects turn(Event.Tick tick, Event... events) {

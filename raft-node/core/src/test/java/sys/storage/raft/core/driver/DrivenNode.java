@@ -117,7 +117,9 @@ public final class DrivenNode {
   /** One turn. */
   void step(Event... events) {
     Effects effects =
-        core.step(Stream.concat(Stream.of(new Event.Tick(nowNanos)), Stream.of(events)).toList());
+        core.step(
+            Stream.concat(Stream.of(new Event.Tick(nowNanos, nowNanos, 0)), Stream.of(events))
+                .toList());
     effects.persist().ifPresent(this::persist);
     for (Notice notice : effects.notices()) {
       if (notice instanceof Notice.RoleChanged changed && changed.to() == Role.LEADER) {

@@ -1,5 +1,7 @@
 package sys.storage.raft.engine.admin;
 
+import static java.util.function.Predicate.not;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -23,6 +25,9 @@ import sys.storage.raft.engine.member.SafetyViolations;
 
 /** Builds a member's status as the admin API returns it. Thread-safe. */
 public final class MemberStatusBuilder {
+
+  private static final ConfigurationView NO_CONFIGURATION =
+      ConfigurationView.of(0, false, Configuration.EMPTY);
 
   private final RaftNode node;
   private final SafetyMode safetyMode;
@@ -67,141 +72,85 @@ public final class MemberStatusBuilder {
   public NodeStatus status() {
     return node.member()
         .map(member -> of(member, member.status()))
-        .orElseGet(() ->
-            withProblems(
-                node.inactive().map(this::inactive).orElseGet(() -> blank(node.clusterId()))));
+        .or(() -> node.inactive().map(this::inactive))
+        .orElseGet(this::blank);
   }
 
-  private NodeStatus withProblems(NodeStatus status) {
-    return status
-        .withAuth(auth.get())
-        .withProblems(portProblem.get(), fileProblem.get())
-        .withLimitProblem(limitProblem.get());
-  }
-
-  /**
-   * Returns the status of a member that may not run on its data. The status dates from the member's
-   * last run, and lists no leader or peers.
-   */
+  /** The status of a member that may not run on its data dates from its last run. */
   private NodeStatus inactive(InactiveData data) {
-    return switch (data.cause()) {
-      case InactiveData.Copied(String home, String here) ->
-          inactive(data, NodeStatus.COPY, Optional.of(new NodeStatus.Copy(home, here)));
-      case InactiveData.Fenced _ -> inactive(data, NodeStatus.FENCED, Optional.empty());
-    };
-  }
-
-  private NodeStatus inactive(InactiveData data, String state, Optional<NodeStatus.Copy> copy) {
-    CoreStatus core = data.status();
-    return new NodeStatus(
-        Member.of(node.self()),
-        state,
-        Optional.of(data.clusterId()),
-        state,
-        core.term(),
-        Optional.empty(),
-        configuration(core),
-        core.operatorEpoch(),
-        core.commitIndex(),
-        core.appliedIndex(),
-        core.durableIndex(),
-        core.lastIndex(),
-        core.lastTerm(),
-        core.snapshotIndex(),
-        0,
-        List.of(),
-        safetyMode.text(),
-        List.of(),
-        Optional.of(new NodeStatus.FeatureLevel(0, FeatureLevel.HIGHEST)),
-        Optional.empty(),
-        tls.get(),
-        copy,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    Optional<NodeStatus.Copy> copy =
+        switch (data.cause()) {
+          case InactiveData.Copied(String home, String here) ->
+              Optional.of(new NodeStatus.Copy(home, here));
+          case InactiveData.Fenced _ -> Optional.empty();
+        };
+    String state = copy.isPresent() ? NodeStatus.COPY : NodeStatus.FENCED;
+    return of(
+        state, Optional.of(data.clusterId()), Optional.of(data.status()), Optional.empty(), copy);
   }
 
   /** Builds the member's status from the given status of its Raft core. */
   public NodeStatus of(RaftMember member, CoreStatus core) {
-    boolean removed = core.role() == Role.RETIRED;
-    NodeStatus status =
-        new NodeStatus(
-                Member.of(node.self()),
-                removed ? NodeStatus.REMOVED : NodeStatus.ACTIVE,
-                Optional.of(member.clusterId()),
-                role(core),
-                core.term(),
-                core.leader().map(Member::of),
-                configuration(core),
-                core.operatorEpoch(),
-                core.commitIndex(),
-                core.appliedIndex(),
-                core.durableIndex(),
-                core.lastIndex(),
-                core.lastTerm(),
-                core.snapshotIndex(),
-                member.state().revision(),
-                core.peers().stream().map(peer -> peer(core, peer)).toList(),
-                safetyMode.text(),
-                violations.all(),
-                Optional.of(
-                    new NodeStatus.FeatureLevel(
-                        member.state().featureLevel(), FeatureLevel.HIGHEST)),
-                member.full(),
-                tls.get(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty())
-            .withStateBytes(member.state().memoryBytes())
-            .withTransfers(core.peers().stream().flatMap(it -> transfer(it).stream()).toList())
-            .with(standby.get());
-    return withProblems(archive.get().map(status::with).orElse(status));
+    String state = core.role() == Role.RETIRED ? NodeStatus.REMOVED : NodeStatus.ACTIVE;
+    return of(
+        state,
+        Optional.of(member.clusterId()),
+        Optional.of(core),
+        Optional.of(member),
+        Optional.empty());
   }
 
-  private NodeStatus blank(Optional<UUID> clusterId) {
+  private NodeStatus blank() {
+    return of(
+        NodeStatus.BLANK, node.clusterId(), Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
+  /**
+   * @param core absent while the member is blank
+   * @param running absent unless the member takes part in a cluster
+   */
+  private NodeStatus of(
+      String state,
+      Optional<UUID> clusterId,
+      Optional<CoreStatus> core,
+      Optional<RaftMember> running,
+      Optional<NodeStatus.Copy> copy) {
+    Optional<CoreStatus> live = core.filter(_ -> running.isPresent());
+    boolean inactive = core.isPresent() && running.isEmpty();
+    int level = running.map(it -> it.state().featureLevel()).orElse(0);
     return new NodeStatus(
-            Member.of(node.self()),
-            NodeStatus.BLANK,
-            clusterId,
-            NodeStatus.BLANK,
-            0,
-            Optional.empty(),
-            ConfigurationView.of(0, false, Configuration.EMPTY),
-            0,
-            0,
-            0,
-            0,
-            0,
-            0,
-            0,
-            0,
-            List.of(),
-            safetyMode.text(),
-            List.of(),
-            Optional.of(new NodeStatus.FeatureLevel(0, FeatureLevel.HIGHEST)),
-            Optional.empty(),
-            tls.get(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty())
-        .with(standby.get());
+        Member.of(node.self()),
+        state,
+        clusterId,
+        live.map(this::role).orElse(state),
+        core.map(CoreStatus::term).orElse(0L),
+        live.flatMap(CoreStatus::leader).map(Member::of),
+        core.map(MemberStatusBuilder::configuration).orElse(NO_CONFIGURATION),
+        core.map(CoreStatus::operatorEpoch).orElse(0L),
+        core.map(CoreStatus::commitIndex).orElse(0L),
+        core.map(CoreStatus::appliedIndex).orElse(0L),
+        core.map(CoreStatus::durableIndex).orElse(0L),
+        core.map(CoreStatus::lastIndex).orElse(0L),
+        core.map(CoreStatus::lastTerm).orElse(0L),
+        core.map(CoreStatus::snapshotIndex).orElse(0L),
+        running.map(it -> it.state().revision()).orElse(0L),
+        live.map(it -> it.peers().stream().map(peer -> peer(it, peer)).toList()).orElse(List.of()),
+        safetyMode.text(),
+        running.isPresent() ? violations.all() : List.of(),
+        Optional.of(new NodeStatus.FeatureLevel(level, FeatureLevel.HIGHEST)),
+        running.flatMap(RaftMember::full),
+        tls.get(),
+        copy,
+        inactive
+            ? Optional.empty()
+            : Optional.of(standby.get()).filter(not(StandbyStatus.ORDINARY::equals)),
+        running.flatMap(_ -> archive.get()),
+        portProblem.get(),
+        fileProblem.get(),
+        limitProblem.get(),
+        live.map(MemberStatusBuilder::transfers).filter(not(List::isEmpty)),
+        running.map(it -> it.state().memoryBytes()),
+        auth.get());
   }
 
   private String role(CoreStatus core) {
@@ -240,6 +189,10 @@ public final class MemberStatusBuilder {
         peer.nanosSinceContact() < 0
             ? -1
             : TimeUnit.NANOSECONDS.toMillis(peer.nanosSinceContact()));
+  }
+
+  private static List<TransferStatus> transfers(CoreStatus core) {
+    return core.peers().stream().flatMap(it -> transfer(it).stream()).toList();
   }
 
   private static Optional<TransferStatus> transfer(CoreStatus.PeerStatus peer) {

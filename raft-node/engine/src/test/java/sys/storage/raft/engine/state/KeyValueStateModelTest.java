@@ -63,7 +63,7 @@ final class KeyValueStateModelTest {
           }
           case Operation.Delete(Key key) -> {
             if (map.remove(key) != null) {
-              happened.add(new ChangeEvent.Deleted(key, revision));
+              happened.add(new ChangeEvent.Deleted(key, revision, Optional.empty()));
             }
           }
           case Operation.Get _, Operation.Compact _ -> {}

@@ -302,7 +302,8 @@ final class KeyValueStateTest {
         .isEqualTo(
             new ChangesResult.Events(
                 List.of(
-                    new ChangeEvent.Written(version("1", 1, 1, 1)), new ChangeEvent.Deleted(K, 3)),
+                    new ChangeEvent.Written(version("1", 1, 1, 1)),
+                    new ChangeEvent.Deleted(K, 3, Optional.empty())),
                 4));
     assertThat(state.awaitRevision(3, Duration.ZERO)).isTrue();
     assertThat(state.awaitRevision(4, Duration.ofMillis(1))).isFalse();

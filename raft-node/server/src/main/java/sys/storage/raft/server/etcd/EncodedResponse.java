@@ -43,10 +43,6 @@ record EncodedResponse(ResponseHeader header, Payload body) {
     }
   }
 
-  EncodedResponse with(ResponseHeader changed) {
-    return new EncodedResponse(changed, body);
-  }
-
   private Payload encoded() {
     // PutResponse stands for any response, because the header has the same field number in all.
     return body.withPrefix(PutResponse.newBuilder().setHeader(header).build().toByteArray());

@@ -95,17 +95,6 @@ public final class EtcdErrors {
     return Status.UNAVAILABLE.withDescription("etcdserver: server stopped").asRuntimeException();
   }
 
-  /**
-   * Translates the failure of a forwarded call for the client. A broken connection between the two
-   * members becomes a timeout, because the request may have been executed.
-   */
-  public static StatusRuntimeException atLeader(Throwable failure) {
-    StatusRuntimeException told = of(failure);
-    Status status = told.getStatus();
-    boolean ofService = String.valueOf(status.getDescription()).startsWith("etcdserver: ");
-    return status.getCode() == Status.Code.UNAVAILABLE && !ofService ? timedOut() : told;
-  }
-
   static StatusRuntimeException tooManyRequests(String reason) {
     return TooManyRequests.because(reason).asRuntimeException();
   }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import sys.storage.harness.fixtures.NodeStatusBuilder;
+import sys.storage.harness.fixtures.Statuses;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Member;
@@ -311,15 +312,16 @@ class MoveStepsTest {
 
   private NodeStatus status(String name) {
     List<Member> voters = List.of(new Member("a", ID), new Member("b", ID));
-    return new NodeStatusBuilder(
-            new Member(name, ID), NodeStatus.ACTIVE, name.equals("a") ? "leader" : "follower")
-        .cluster(
-            Optional.of(ID),
-            new ConfigurationView(1, true, voters, List.of(), List.of(), List.of()))
-        .term(1, Optional.of(voters.getFirst()))
-        .revision(revision)
-        .level(FeatureLevel.HIGHEST, FeatureLevel.HIGHEST)
-        .build()
-        .with(standby(name));
+    return Statuses.withStandby(
+        new NodeStatusBuilder(
+                new Member(name, ID), NodeStatus.ACTIVE, name.equals("a") ? "leader" : "follower")
+            .cluster(
+                Optional.of(ID),
+                new ConfigurationView(1, true, voters, List.of(), List.of(), List.of()))
+            .term(1, Optional.of(voters.getFirst()))
+            .revision(revision)
+            .level(FeatureLevel.HIGHEST, FeatureLevel.HIGHEST)
+            .build(),
+        standby(name));
   }
 }

@@ -25,7 +25,8 @@ final class Times {
 
   /** Parses a duration. Empty if malformed, finer than a nanosecond or longer than 100 days. */
   static Optional<Duration> parse(String text) {
-    return Durations.parse(text).filter(it -> it.compareTo(Duration.ofDays(100)) <= 0);
+    return Durations.parse(text)
+        .filter(it -> !it.isNegative() && it.compareTo(Duration.ofDays(100)) <= 0);
   }
 
   /** Formats a duration in the largest unit that needs no fraction. */

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,6 +28,7 @@ import sys.storage.raft.server.testing.SharedCluster;
 import sys.storage.raft.server.testing.TestCluster;
 
 /** Faults that are injected into real nodes have their effect, and end. */
+@Tag("long")
 class FaultInjectionTest extends SharedCluster {
 
   private static final String TOKEN = "test";

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.Answer;
@@ -25,6 +26,7 @@ import sys.storage.raft.server.testing.Http;
 import sys.storage.raft.server.testing.TestCluster;
 
 /** A majority is lost for good, and one member goes on alone, in a new cluster. */
+@Tag("long")
 class NewClusterTest {
 
   private static final UUID NEW = UUID.fromString("99999999-2222-3333-4444-555555555555");

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.Answer;
@@ -29,6 +30,7 @@ import sys.storage.raft.server.testing.Http;
 import sys.storage.raft.server.testing.TestCluster;
 
 /** Whole nodes in the unsafe modes. */
+@Tag("long")
 class UnsafeModesTest {
 
   private static final String VALUE = "acknowledged";

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -22,6 +23,7 @@ import sys.storage.harness.seeds.TestSeed;
  * No setting of a process decides what an entry of the log does. Members that differ in every
  * setting which a node reads, and in what the machine gives a process, execute the same random log.
  */
+@Tag("long")
 class SettingsAndTheLogTest {
 
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{env:(RAFT_[A-Z_]+)");

@@ -107,7 +107,7 @@ final class Version {
       if (now != null && now.modRevision() == revision) {
         changes.add(new ChangeEvent.Written(now));
       } else if (now == null && before.containsKey(key)) {
-        changes.add(new ChangeEvent.Deleted(key, revision));
+        changes.add(new ChangeEvent.Deleted(key, revision, Optional.empty()));
       }
     }
     return changes;

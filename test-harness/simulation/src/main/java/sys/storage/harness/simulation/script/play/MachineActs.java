@@ -114,7 +114,7 @@ final class MachineActs {
    */
   private void leap(Machine machine, long nanos) {
     machine.leap(nanos);
-    machine.serve(member -> member.post(new Event.Tick(0)));
+    machine.serve(member -> member.post(new Event.Tick(0, 0, 0)));
   }
 
   private long longestTimeoutNanos() {

@@ -28,7 +28,9 @@ import sys.storage.raftcluster.operator.pass.observe.KubernetesObjects;
 import sys.storage.raftcluster.operator.pass.observe.ObservedPod;
 import sys.storage.raftcluster.operator.pass.observe.ObservedPrimary;
 import sys.storage.raftcluster.operator.pass.observe.ObservedRollout;
+import sys.storage.raftcluster.operator.pass.observe.ObservedStorage;
 import sys.storage.raftcluster.operator.pass.observe.ObservedTls;
+import sys.storage.raftcluster.operator.pass.observe.ObservedTopology;
 import sys.storage.raftcluster.operator.pass.observe.ObservedWorkload;
 import sys.storage.raftcluster.operator.pass.observe.Readiness;
 import sys.storage.raftcluster.operator.workload.DisruptionBudget;
@@ -384,7 +386,9 @@ public final class SimulatedKubernetes {
             Optional.empty()),
         pods(),
         claims.observed(ordinal -> pods.containsKey(ordinal)),
-        readers.observed());
+        readers.observed(),
+        ObservedTopology.UNKNOWN,
+        ObservedStorage.UNKNOWN);
   }
 
   /** The current pods, bypassing the cache. */

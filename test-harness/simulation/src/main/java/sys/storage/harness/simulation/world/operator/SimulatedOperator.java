@@ -13,6 +13,8 @@ import sys.storage.raftcluster.operator.pass.act.ActionExecutor;
 import sys.storage.raftcluster.operator.pass.loop.Reconciliation;
 import sys.storage.raftcluster.operator.pass.observe.KubernetesObjects;
 import sys.storage.raftcluster.operator.pass.observe.NodeObserver;
+import sys.storage.raftcluster.operator.pass.observe.ObservedStorage;
+import sys.storage.raftcluster.operator.pass.observe.ObservedTopology;
 import sys.storage.raftcluster.operator.pass.plan.Action;
 import sys.storage.raftcluster.operator.pass.report.PassResult;
 
@@ -135,7 +137,12 @@ public final class SimulatedOperator {
       RaftCluster resource = writes.read();
       var seen =
           new KubernetesObjects(
-              cached.workload(), writes.pods(), cached.claims(), cached.readReplicas());
+              cached.workload(),
+              writes.pods(),
+              cached.claims(),
+              cached.readReplicas(),
+              ObservedTopology.UNKNOWN,
+              ObservedStorage.UNKNOWN);
       PassResult passed = reconciliation.pass(resource, seen);
       lastAction = Optional.of(passed.action());
       delayNanos = Math.min(passed.comeBackAfter().toNanos(), LONGEST_REST_NANOS);

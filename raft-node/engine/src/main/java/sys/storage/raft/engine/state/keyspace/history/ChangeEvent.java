@@ -42,11 +42,6 @@ public sealed interface ChangeEvent {
 
   record Deleted(Key key, long revision, Optional<KeyValue> before) implements ChangeEvent {
 
-    /** Creates an event without the deleted version. */
-    public Deleted(Key key, long revision) {
-      this(key, revision, Optional.empty());
-    }
-
     @Override
     public int bytes() {
       return key.bytes().length + before.map(KeyValue::bytes).orElse(0);
