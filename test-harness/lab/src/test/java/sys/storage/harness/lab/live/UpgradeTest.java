@@ -15,8 +15,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,21 +43,19 @@ class UpgradeTest {
   /** Three members, one after the other. */
   private static final Duration ROLL_OUT = Duration.ofMinutes(2);
 
-  private static final String DEFINITION = "manifests/crd/raftclusters.storage.sys.yaml";
-
   @Test
   void aClusterOfAnEarlierReleaseIsTakenOverUnderLoad(Laboratory laboratory, Clusters clusters)
       throws IOException {
-    Process formerOperator = formerOperator(laboratory, clusters);
-    TestCluster test = create("older", laboratory, clusters);
+    var earlier = new EarlierRelease(laboratory, clusters);
+    TestCluster test = earlier.create("older", 3, "");
     var incarnations = new Incarnations();
     var alarms = new Alarms();
     try (var _ = laboratory.kubernetes().pods().inNamespace("default").watch(incarnations);
         FollowingLoad _ = test.startLoad()) {
       test.awaitWrites(100);
-      formerOperator.destroy(); // as Kubernetes does
-      formerOperator.onExit().join();
-      applyDefinition(laboratory, Path.of(System.getProperty("project.root", "../..")));
+      earlier.stopOperator();
+
+      earlier.upgradeDefinitions();
       try (var _ =
           laboratory
               .kubernetes()
@@ -88,8 +84,8 @@ class UpgradeTest {
   @Test
   void aMembershipChangeThatAnEarlierReleaseHasBegunIsCompleted(
       Laboratory laboratory, Clusters clusters) throws IOException {
-    Process formerOperator = formerOperator(laboratory, clusters);
-    TestCluster test = create("halfway", laboratory, clusters);
+    var earlier = new EarlierRelease(laboratory, clusters);
+    TestCluster test = earlier.create("halfway", 3, "");
     var incarnations = new Incarnations();
     try (var _ = laboratory.kubernetes().pods().inNamespace("default").watch(incarnations);
         FollowingLoad _ = test.startLoad()) {
@@ -98,8 +94,8 @@ class UpgradeTest {
       test.awaitThat(
           "members are being changed",
           () -> test.cluster().status().currentReconfigStep() != ReconfigStep.NONE);
-      formerOperator.destroyForcibly().onExit().join();
-      applyDefinition(laboratory, Path.of(System.getProperty("project.root", "../..")));
+      earlier.killOperator();
+      earlier.upgradeDefinitions();
       laboratory.startOperator();
       test.awaitReady(5);
       test.awaitWrites(100);
@@ -112,29 +108,25 @@ class UpgradeTest {
   @Test
   void anArchiveAndAStandbyContinueAcrossTheUpgrade(Laboratory laboratory, Clusters clusters)
       throws IOException {
-    Process formerOperator = formerOperator(laboratory, clusters);
+    var earlier = new EarlierRelease(laboratory, clusters);
     var archive = new BackupVolume(laboratory, clusters, "archived");
     TestCluster primary =
-        create(
+        earlier.create(
             "archived",
             3,
-            "  backup: {archive: true, destination: %s}\n".formatted(archive.destination()),
-            laboratory,
-            clusters);
+            "  backup: {archive: true, destination: %s}\n".formatted(archive.destination()));
     TestCluster standby =
-        create(
+        earlier.create(
             "following",
             1,
-            "  replicaOf: {endpoints: [\"http://archived-0.archived-peers.default.svc:8080\"]}\n",
-            laboratory,
-            clusters);
+            "  replicaOf: {endpoints: [\"http://archived-0.archived-peers.default.svc:8080\"]}\n");
     try (FollowingLoad _ = primary.startLoad()) {
       primary.awaitWrites(100);
       archive.awaitCopyOf(primary);
       standby.awaitThat("the standby follows", () -> standby.reports("Replicating", "Following"));
-      formerOperator.destroy();
-      formerOperator.onExit().join();
-      applyDefinition(laboratory, Path.of(System.getProperty("project.root", "../..")));
+      earlier.stopOperator();
+
+      earlier.upgradeDefinitions();
       laboratory.startOperator();
       upgrade(standby, 1);
       upgrade(primary, 3);
@@ -174,10 +166,10 @@ class UpgradeTest {
   @Test
   void leasesUsersAndTheSecretWorkDuringAndAfterAnUpgrade(Laboratory laboratory, Clusters clusters)
       throws IOException, InterruptedException {
-    Process formerOperator = formerOperator(laboratory, clusters);
-    TestCluster test = create("mixed", laboratory, clusters);
-    formerOperator.destroy(); // An operator would not leave the cluster with two releases.
-    formerOperator.onExit().join();
+    var earlier = new EarlierRelease(laboratory, clusters);
+    TestCluster test = earlier.create("mixed", 3, "");
+    earlier.stopOperator(); // An operator would not leave the cluster with two releases.
+
     try (var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
       laboratory
           .kubernetes()
@@ -214,7 +206,7 @@ class UpgradeTest {
       post(http, test.member("mixed-0"), "auth/enable", "{}");
       checkLogins(http, test);
     } finally {
-      applyDefinition(laboratory, Path.of(System.getProperty("project.root", "../..")));
+      earlier.upgradeDefinitions();
       laboratory.startOperator();
     }
     upgrade(test, 3);
@@ -309,55 +301,6 @@ class UpgradeTest {
             test.atRest(replicas)
                 && templates(test).size() == 1
                 && images(test).equals(Set.of(Programs.NODE_IMAGE)));
-  }
-
-  private static Path earlier() {
-    return Path.of(System.getProperty(Programs.EARLIER_RELEASE));
-  }
-
-  private static Process formerOperator(Laboratory laboratory, Clusters clusters)
-      throws IOException {
-    laboratory.stopOperator();
-    applyDefinition(laboratory, earlier());
-    Process operator = operator(earlier(), laboratory);
-    clusters.afterwards(operator::destroyForcibly);
-    return operator;
-  }
-
-  /** Three members of the earlier release. */
-  private static TestCluster create(String name, Laboratory laboratory, Clusters clusters) {
-    return create(name, 3, "", laboratory, clusters);
-  }
-
-  private static TestCluster create(
-      String name, int replicas, String moreSpec, Laboratory laboratory, Clusters clusters) {
-    var test = new TestCluster(laboratory, name);
-    clusters.afterwards(test::close);
-    String yaml =
-        Definition.of(name, replicas, Definition.NO_TLS)
-            .replaceAll("image: \\S+", "image: " + Programs.EARLIER_IMAGE);
-    test.cluster().create(laboratory.parse(yaml + moreSpec));
-    test.awaitReady(replicas);
-    return test;
-  }
-
-  private static void applyDefinition(Laboratory laboratory, Path checkout) throws IOException {
-    try (var text = Files.newInputStream(checkout.resolve(DEFINITION))) {
-      laboratory.kubernetes().load(text).forceConflicts().serverSideApply();
-    }
-  }
-
-  private static Process operator(Path checkout, Laboratory laboratory) throws IOException {
-    var builder =
-        new ProcessBuilder(
-                checkout.resolve("bin/raft-operator").toString(),
-                "--health-port=0",
-                "--leader-election=false")
-            .redirectErrorStream(true)
-            .redirectOutput(laboratory.home().directory().resolve("earlier-operator.log").toFile());
-    builder.environment().put("KUBECONFIG", laboratory.home().kubeconfig().toString());
-    builder.environment().put("RAFT_JAVA_HOME", System.getProperty("java.home"));
-    return builder.start();
   }
 
   private static boolean ownsItsDisks(Laboratory laboratory) {
