@@ -7,7 +7,6 @@ import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.engine.member.MemberView;
 import sys.storage.raft.engine.resources.memory.MemoryAccount;
 import sys.storage.raft.engine.state.command.EtcdCommand.Kind;
@@ -100,8 +99,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   }
 
   /**
-   * Revokes a lease. Until all members support {@link FeatureLevel#WHOLE_DELETIONS}, a large lease
-   * takes several commands.
+   * Revokes a lease. Until all members have been upgraded from 0.6.0, a large lease takes several
+   * commands.
    */
   private CompletableFuture<LeaseRevokeResponse> revoke(LeaseRevokeRequest request) {
     return commands

@@ -23,7 +23,7 @@ import sys.storage.raft.etcd.api.TxnRequest;
  */
 public final class EtcdChecks {
 
-  /** The limit below {@link FeatureLevel#LARGE_TRANSACTIONS}. Old logs are replayed with it. */
+  /** The limit of {@link Formerly#SMALL_TRANSACTIONS}. */
   private static final int FORMER_MAX_OPERATIONS = 128;
 
   private EtcdChecks() {}

@@ -7,7 +7,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.engine.state.command.EtcdFailure;
 import sys.storage.raft.engine.state.command.EtcdFailure.Reason;
 import sys.storage.raft.engine.state.command.Formerly;
@@ -30,7 +29,7 @@ import sys.storage.raft.etcd.api.RangeRequest;
 final class EtcdCommandDataBudget {
 
   /**
-   * The most bytes that one command may return. Below {@link FeatureLevel#WHOLE_DELETIONS}, deleted
+   * The most bytes that one command may return. With {@link Formerly#LIMITED_DELETIONS}, deleted
    * data counts too.
    */
   static final int MAX_BYTES = 16 << 20;
@@ -258,7 +257,7 @@ final class EtcdCommandDataBudget {
   }
 
   /**
-   * Counts bytes for the feature levels below {@link FeatureLevel#ALL_READS_COUNTED}, which count
+   * Counts bytes for the feature levels with {@link Formerly#SOME_READS_UNCOUNTED}, which count
    * whole slices of the state as it was before the command. This method must not change, because
    * log entries from those levels must have the same effect when they are replayed.
    */

@@ -1,7 +1,6 @@
 package sys.storage.raft.engine.state.read;
 
 import java.time.Duration;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.engine.state.command.EtcdFailure;
 import sys.storage.raft.engine.state.execution.session.RecentSessions;
 import sys.storage.raft.engine.state.keyspace.history.HistoryLimits;
@@ -55,11 +54,7 @@ public interface ReadableState extends ReadableKeys, ReadableChanges, ReadableLe
 
   StateHash hash();
 
-  /**
-   * The hash of the keys at the newest revision. Never blocks. Below {@link
-   * FeatureLevel#HASHES_BY_REVISION}, the hash covers the whole state, as on members of earlier
-   * releases.
-   */
+  /** The hash of the keys at the newest revision. Never blocks. */
   RevisionHash revisionHash();
 
   /** Computes the hash of the keys at a revision, by reading all of them. */
