@@ -25,7 +25,7 @@ import sys.storage.harness.testbed.laboratory.Laboratory;
 class RecordResourcesTest {
 
   private static final Pattern DONE =
-      Pattern.compile("phase: \"?Completed|status: \"True\"\\s+type: \"?Ready");
+      Pattern.compile("phase: \"?Succeeded|status: \"True\"\\s+type: \"?Ready");
 
   @Test
   void eachKindOfResourceBecomesReady(Laboratory laboratory, Clusters clusters) throws IOException {
@@ -36,7 +36,7 @@ class RecordResourcesTest {
     texts.add(
         EarlierRelease.definition("demo", 1)
             + """
-              auth: {}
+              auth: {rootPasswordSecret: {name: root}}
               backup: {schedule: '0 3 * * *', archive: true, destination: %s}
               env: [{name: TZ, value: UTC}]
               resources: {limits: {memory: 512Mi}}
@@ -50,6 +50,11 @@ class RecordResourcesTest {
     }
 
     KubernetesClient client = laboratory.kubernetes();
+    client
+        .resource(
+            "apiVersion: v1\nkind: Secret\nmetadata: {name: root}\nstringData: {password: recorded}")
+        .inNamespace("default")
+        .create();
     var resources = new ArrayList<Resource<GenericKubernetesResource>>();
     for (String text : texts) {
       var wanted =
@@ -61,7 +66,7 @@ class RecordResourcesTest {
               .resource(wanted);
       stored.create();
       await("a ready " + wanted.getKind())
-          .atMost(Duration.ofMinutes(2))
+          .atMost(Duration.ofMinutes(1))
           .until(() -> DONE.matcher(yaml(client, stored)).find());
       resources.add(stored);
     }
