@@ -35,7 +35,7 @@ final class Replication {
   private final long startedNanos;
   private Quorum quorum;
 
-  /** Cached result of {@link #promisedNanos} and its round, which is {@link #NO_ROUND} if unset. */
+  /** Cached result of {@link #promisedNanos} and its round, which is {@code NO_ROUND} if unset. */
   private long promisedNanos;
 
   private long promisedRound = NO_ROUND;

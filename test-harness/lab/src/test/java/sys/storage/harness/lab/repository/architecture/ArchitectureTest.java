@@ -418,6 +418,7 @@ class ArchitectureTest {
         .orElseThrow()
         .getUri()
         .toString()
+        .replace("/target/checks/", "/")
         .replaceFirst(".*/([^/]+)/target/.*", "$1");
   }
 
