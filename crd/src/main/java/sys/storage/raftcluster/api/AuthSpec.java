@@ -9,10 +9,15 @@ public record AuthSpec(
         PasswordSecret rootPasswordSecret) {
 
   /** The operator leaves authentication to the user. */
-  public static final AuthSpec NONE = new AuthSpec(PasswordSecret.NONE);
+  public static final AuthSpec NONE = new AuthSpec();
 
   public AuthSpec {
     rootPasswordSecret = rootPasswordSecret == null ? PasswordSecret.NONE : rootPasswordSecret;
+  }
+
+  /** The value of an absent field. */
+  public AuthSpec() {
+    this(PasswordSecret.NONE);
   }
 
   /** Whether the field is present. */

@@ -26,7 +26,7 @@ public record AzureDestination(
         String credentialsSecret) {
 
   /** The value of an absent field. */
-  public static final AzureDestination NONE = new AzureDestination("", "", "", "", "");
+  public static final AzureDestination NONE = new AzureDestination();
 
   public AzureDestination {
     account = account == null ? "" : account;
@@ -34,5 +34,10 @@ public record AzureDestination(
     prefix = prefix == null ? "" : prefix;
     endpoint = endpoint == null ? "" : endpoint;
     credentialsSecret = credentialsSecret == null ? "" : credentialsSecret;
+  }
+
+  /** The value of an absent field. */
+  public AzureDestination() {
+    this("", "", "", "", "");
   }
 }

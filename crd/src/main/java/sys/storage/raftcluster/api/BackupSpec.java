@@ -38,8 +38,7 @@ public record BackupSpec(
   public static final String NEVER = "never";
 
   /** What is not written: the field is absent. */
-  public static final BackupSpec NONE =
-      new BackupSpec(DestinationSpec.NONE, "", "UTC", RetentionSpec.FOR_EVER, "", false);
+  public static final BackupSpec NONE = new BackupSpec();
 
   public BackupSpec {
     destination = destination == null ? DestinationSpec.NONE : destination;
@@ -47,5 +46,10 @@ public record BackupSpec(
     timeZone = timeZone == null ? "UTC" : timeZone;
     retention = retention == null ? RetentionSpec.FOR_EVER : retention;
     drill = drill == null ? "" : drill;
+  }
+
+  /** What is not written. */
+  public BackupSpec() {
+    this(DestinationSpec.NONE, "", "UTC", RetentionSpec.FOR_EVER, "", false);
   }
 }

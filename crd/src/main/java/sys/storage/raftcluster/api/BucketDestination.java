@@ -38,8 +38,7 @@ public record BucketDestination(
         boolean virtualHosted) {
 
   /** What is not written: the field is absent. */
-  public static final BucketDestination NONE =
-      new BucketDestination("", "", "", "us-east-1", "", "", false);
+  public static final BucketDestination NONE = new BucketDestination();
 
   public BucketDestination {
     bucket = bucket == null ? "" : bucket;
@@ -48,5 +47,10 @@ public record BucketDestination(
     region = region == null ? "us-east-1" : region;
     credentialsSecret = credentialsSecret == null ? "" : credentialsSecret;
     serviceAccountName = serviceAccountName == null ? "" : serviceAccountName;
+  }
+
+  /** What is not written. */
+  public BucketDestination() {
+    this("", "", "", "us-east-1", "", "", false);
   }
 }

@@ -12,9 +12,14 @@ public record ClaimDestination(
         String claimName) {
 
   /** What is not written: the field is absent. */
-  public static final ClaimDestination NONE = new ClaimDestination("");
+  public static final ClaimDestination NONE = new ClaimDestination();
 
   public ClaimDestination {
     claimName = claimName == null ? "" : claimName;
+  }
+
+  /** What is not written. */
+  public ClaimDestination() {
+    this("");
   }
 }

@@ -24,8 +24,7 @@ public record ClientServiceSpec(
         boolean behindGateway) {
 
   /** A Service that only pods can reach. */
-  public static final ClientServiceSpec DEFAULTS =
-      new ClientServiceSpec(ServiceType.CLUSTER_IP, Map.of(), false);
+  public static final ClientServiceSpec DEFAULTS = new ClientServiceSpec();
 
   public ClientServiceSpec {
     type = type == null ? ServiceType.CLUSTER_IP : type;
@@ -33,5 +32,10 @@ public record ClientServiceSpec(
         annotations == null
             ? Map.of()
             : Collections.unmodifiableSortedMap(new TreeMap<>(annotations));
+  }
+
+  /** The value of an absent field. */
+  public ClientServiceSpec() {
+    this(ServiceType.CLUSTER_IP, Map.of(), false);
   }
 }

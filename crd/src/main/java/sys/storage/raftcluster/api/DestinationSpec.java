@@ -25,12 +25,7 @@ public record DestinationSpec(
         EncryptionSpec encryption) {
 
   /** What is not written: the field is absent. */
-  public static final DestinationSpec NONE =
-      new DestinationSpec(
-          ClaimDestination.NONE,
-          BucketDestination.NONE,
-          AzureDestination.NONE,
-          EncryptionSpec.NONE);
+  public static final DestinationSpec NONE = new DestinationSpec();
 
   public DestinationSpec {
     persistentVolumeClaim =
@@ -38,6 +33,11 @@ public record DestinationSpec(
     s3 = s3 == null ? BucketDestination.NONE : s3;
     azure = azure == null ? AzureDestination.NONE : azure;
     encryption = encryption == null ? EncryptionSpec.NONE : encryption;
+  }
+
+  /** What is not written. */
+  public DestinationSpec() {
+    this(ClaimDestination.NONE, BucketDestination.NONE, AzureDestination.NONE, EncryptionSpec.NONE);
   }
 
   /** Whether the field is there. */

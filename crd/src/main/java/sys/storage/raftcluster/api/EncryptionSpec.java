@@ -25,11 +25,16 @@ public record EncryptionSpec(
         List<String> recipients) {
 
   /** The value of an absent field. */
-  public static final EncryptionSpec NONE = new EncryptionSpec("", List.of());
+  public static final EncryptionSpec NONE = new EncryptionSpec();
 
   public EncryptionSpec {
     keySecret = keySecret == null ? "" : keySecret;
     recipients = recipients == null ? List.of() : List.copyOf(recipients);
+  }
+
+  /** The value of an absent field. */
+  public EncryptionSpec() {
+    this("", List.of());
   }
 
   /** Whether the field is present. */

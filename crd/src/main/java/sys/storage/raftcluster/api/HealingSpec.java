@@ -17,7 +17,12 @@ public record HealingSpec(
         int afterSeconds) {
 
   /** Healing is off. */
-  public static final HealingSpec NONE = new HealingSpec(0);
+  public static final HealingSpec NONE = new HealingSpec();
+
+  /** The value of an absent field. */
+  public HealingSpec() {
+    this(0);
+  }
 
   /** Whether the field is present. */
   public boolean asked() {

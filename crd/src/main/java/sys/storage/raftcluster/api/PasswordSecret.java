@@ -19,10 +19,15 @@ public record PasswordSecret(
   private static final String DEFAULT_KEY = "password";
 
   /** No Secret is named. */
-  public static final PasswordSecret NONE = new PasswordSecret("", DEFAULT_KEY);
+  public static final PasswordSecret NONE = new PasswordSecret();
 
   public PasswordSecret {
     name = name == null ? "" : name;
     key = key == null ? DEFAULT_KEY : key;
+  }
+
+  /** The value of an absent field. */
+  public PasswordSecret() {
+    this("", DEFAULT_KEY);
   }
 }

@@ -32,6 +32,6 @@ public record PrefixSpec(
   public PrefixSpec {
     prefix = prefix == null ? "" : prefix;
     access = access == null ? Access.READ_WRITE : access;
-    quota = quota == null ? new QuotaSpec(0, "") : quota;
+    quota = quota == null ? new QuotaSpec() : quota;
   }
 }

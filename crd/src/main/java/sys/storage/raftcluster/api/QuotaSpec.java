@@ -18,4 +18,9 @@ public record QuotaSpec(
   public QuotaSpec {
     bytes = bytes == null ? "" : bytes;
   }
+
+  /** The value of an absent field. */
+  public QuotaSpec() {
+    this(0, "");
+  }
 }

@@ -52,7 +52,7 @@ public record ReplicaOfSpec(
         String kind) {
 
   /** The field is absent: the cluster is not a standby. */
-  public static final ReplicaOfSpec NONE = new ReplicaOfSpec(List.of(), "", "", "");
+  public static final ReplicaOfSpec NONE = new ReplicaOfSpec();
 
   /** The hosts that {@link java.net.URI} accepts: a name, an IPv4 address or an IPv6 address. */
   private static final String HOST =
@@ -65,6 +65,11 @@ public record ReplicaOfSpec(
     secretName = secretName == null ? "" : secretName;
     promotion = promotion == null ? "" : promotion;
     kind = kind == null ? "" : kind;
+  }
+
+  /** The value that is not serialized. */
+  public ReplicaOfSpec() {
+    this(List.of(), "", "", "");
   }
 
   /** Whether the primary is an etcd. */

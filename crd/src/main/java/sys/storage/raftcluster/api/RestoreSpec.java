@@ -55,8 +55,7 @@ public record RestoreSpec(
         long revision) {
 
   /** What is not written: the field is absent. */
-  public static final RestoreSpec NONE =
-      new RestoreSpec("", "", DestinationSpec.NONE, "", "", 0, 0);
+  public static final RestoreSpec NONE = new RestoreSpec();
 
   public RestoreSpec {
     cluster = cluster == null ? "" : cluster;
@@ -64,6 +63,11 @@ public record RestoreSpec(
     destination = destination == null ? DestinationSpec.NONE : destination;
     name = name == null ? "" : name;
     time = time == null ? "" : time;
+  }
+
+  /** What is not written. */
+  public RestoreSpec() {
+    this("", "", DestinationSpec.NONE, "", "", 0, 0);
   }
 
   /** Whether the field is there. */

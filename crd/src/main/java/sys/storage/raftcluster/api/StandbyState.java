@@ -32,11 +32,16 @@ public record StandbyState(
   public static final long UNKNOWN = -1;
 
   /** The field is absent. */
-  public static final StandbyState NONE = new StandbyState("", 0, 0, 0, "", 0, "");
+  public static final StandbyState NONE = new StandbyState();
 
   public StandbyState {
     role = role == null ? "" : role;
     updatedAt = updatedAt == null ? "" : updatedAt;
     confirmation = confirmation == null ? "" : confirmation;
+  }
+
+  /** The value that is not serialized. */
+  public StandbyState() {
+    this("", 0, 0, 0, "", 0, "");
   }
 }

@@ -30,10 +30,15 @@ public record TlsSpec(
         boolean clientCertificates) {
 
   /** Members speak plain text. */
-  public static final TlsSpec NONE = new TlsSpec("", false, false);
+  public static final TlsSpec NONE = new TlsSpec();
 
   public TlsSpec {
     secretName = secretName == null ? "" : secretName;
+  }
+
+  /** What is not written: the field is absent. */
+  public TlsSpec() {
+    this("", false, false);
   }
 
   /** Whether the field is there. */

@@ -96,7 +96,7 @@ final class LogArchivePodReconciler {
     return members
         .latest(cluster)
         .or(() ->
-            Optional.of(new MemberReports.Answers(now, List.of()))
+            Optional.of(new MemberReports.Answers(now, List.of(), Optional.empty()))
                 .filter(_ -> first.plus(ArchiveEvidence.LONGEST_DELAY).isBefore(now)));
   }
 }

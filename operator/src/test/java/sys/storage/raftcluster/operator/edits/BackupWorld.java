@@ -221,7 +221,7 @@ final class BackupWorld {
     refused.clear();
     collectGarbage();
     ownPods().stream().filter(it -> !unattended.contains(Meta.uid(it))).forEach(kubelet::run);
-    reports.saw(typedCluster(), new MemberReports.Answers(now, members()));
+    reports.saw(typedCluster(), new MemberReports.Answers(now, members(), Optional.empty()));
     store.all(BACKUPS).forEach(backup -> reconcileBackup(Meta.name(backup)));
     try {
       var _ =

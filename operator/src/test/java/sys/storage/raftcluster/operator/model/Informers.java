@@ -121,7 +121,8 @@ final class Informers {
             .map(node -> node.name)
             .collect(Collectors.toSet()),
         nodes.layout.volumes() == Layout.Volumes.LOCAL,
-        nodes.place(origin));
+        nodes.place(origin),
+        Optional.empty());
   }
 
   private ObservedWorkload workload() {

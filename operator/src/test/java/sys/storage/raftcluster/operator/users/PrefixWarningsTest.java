@@ -22,8 +22,7 @@ class PrefixWarningsTest {
     List<PrefixSpec> specs =
         Stream.of(prefixes.split(" "))
             .map(it -> (it + "=READ_WRITE").split("=", -1))
-            .map(
-                it -> new PrefixSpec(it[0], PrefixSpec.Access.valueOf(it[1]), new QuotaSpec(0, "")))
+            .map(it -> new PrefixSpec(it[0], PrefixSpec.Access.valueOf(it[1]), new QuotaSpec()))
             .toList();
     user.setSpec(
         new RaftUserSpec(

@@ -146,7 +146,8 @@ final class BackupCommand implements Callable<Integer> {
       Manifest made =
           new BackupTaker(calls, store, Clock.systemUTC())
               .make(
-                  new BackupTaker.Order(cluster, name, order, scheduled, keep.owner(), quorum),
+                  new BackupTaker.Order(
+                      cluster, name, order, scheduled, keep.owner(), quorum, false),
                   members.stream().map(URI::toString).toList(),
                   new TransferThrottle(rate),
                   cleanUp);

@@ -56,14 +56,7 @@ public final class BackupTaker {
       boolean scheduled,
       Owner owner,
       Quorum quorum,
-      boolean startsHistory) {
-
-    /** Requests a backup within the current {@link Manifest#history}. */
-    public Order(
-        String cluster, String name, String order, boolean scheduled, Owner owner, Quorum quorum) {
-      this(cluster, name, order, scheduled, owner, quorum, false);
-    }
-  }
+      boolean startsHistory) {}
 
   /**
    * What to do while no majority confirms that a member has every acknowledged write.

@@ -1,7 +1,5 @@
 package sys.storage.raft.client;
 
-import java.util.function.Function;
-
 /**
  * The result of a call: a value, a refusal by the member, or no usable response. The cases are
  * separate types, so that a caller cannot mistake a failed call for an empty result.
@@ -18,13 +16,4 @@ public sealed interface Answer<T> {
    * body. The call may or may not have taken effect.
    */
   record Unreachable<T>(String reason) implements Answer<T> {}
-
-  /** Applies a function to the value of an {@link Ok}. Passes the other cases through. */
-  default <R> Answer<R> map(Function<? super T, ? extends R> function) {
-    return switch (this) {
-      case Ok<T>(T value) -> new Ok<>(function.apply(value));
-      case Refused<T>(Problem problem) -> new Refused<>(problem);
-      case Unreachable<T>(String reason) -> new Unreachable<>(reason);
-    };
-  }
 }

@@ -71,12 +71,7 @@ public sealed interface Event {
    */
   @SuppressWarnings("ArrayRecordComponent") // The array is neither compared nor copied.
   record Propose(long requestId, Entry.Kind kind, byte[] payload, boolean essential)
-      implements Event {
-
-    public Propose(long requestId, byte[] payload) {
-      this(requestId, Entry.Kind.COMMAND, payload, false);
-    }
-  }
+      implements Event {}
 
   /**
    * A linearizable read (ReadIndex), or one under the leader's lease. Answered by {@link

@@ -113,9 +113,9 @@ class CommitTest {
     core.receive(core.accepted(B, 2));
     Effects effects =
         core.step(
-            new Event.Propose(1, new byte[8]),
-            new Event.Propose(2, new byte[8]),
-            new Event.Propose(3, new byte[8]));
+            new Event.Propose(1, Entry.Kind.COMMAND, new byte[8], false),
+            new Event.Propose(2, Entry.Kind.COMMAND, new byte[8], false),
+            new Event.Propose(3, Entry.Kind.COMMAND, new byte[8], false));
     assertThat(effects.persist().orElseThrow().entries()).hasSize(3);
     assertThat(sent(effects, Message.AppendRequest.class, B))
         .singleElement()

@@ -45,7 +45,7 @@ class FlowControlTest {
   private Effects propose(int count) {
     Event[] proposals = new Event[count];
     for (int i = 0; i < count; i++) {
-      proposals[i] = new Event.Propose(core.nextRequest(), new byte[75]);
+      proposals[i] = new Event.Propose(core.nextRequest(), Entry.Kind.COMMAND, new byte[75], false);
     }
     return core.step(proposals);
   }

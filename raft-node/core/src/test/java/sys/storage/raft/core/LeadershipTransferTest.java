@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.driver.CoreDriver;
+import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.message.Message;
 
 class LeadershipTransferTest {
@@ -32,7 +33,7 @@ class LeadershipTransferTest {
   @Test
   void proposalsAreRefusedMeanwhile() {
     transfer(Optional.of(B));
-    assertThat(core.step(new Event.Propose(5, new byte[1])).replies())
+    assertThat(core.step(new Event.Propose(5, Entry.Kind.COMMAND, new byte[1], false)).replies())
         .containsExactly(new Reply.Refused(5, new Refusal.Transferring(B)));
   }
 

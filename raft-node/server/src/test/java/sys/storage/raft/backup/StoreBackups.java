@@ -21,7 +21,7 @@ public record StoreBackups(BackupStore store) {
           new BackupTaker(calls, store, clock)
               .make(
                   new BackupTaker.Order(
-                      "demo", name, name, true, Owner.NONE, BackupTaker.Quorum.REQUIRED),
+                      "demo", name, name, true, Owner.NONE, BackupTaker.Quorum.REQUIRED, false),
                   List.of(member.toString()),
                   new TransferThrottle(0),
                   _ -> {});

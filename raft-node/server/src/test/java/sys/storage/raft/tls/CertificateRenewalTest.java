@@ -27,6 +27,7 @@ import sys.storage.harness.seeds.TestSeed;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.AdminClient;
 import sys.storage.raft.client.admin.AdminRequest;
+import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.tls.Authorities;
 import sys.storage.raft.server.testing.RealNode;
@@ -92,7 +93,11 @@ class CertificateRenewalTest {
   private void bootstrap() throws IOException {
     try (HttpClient http = TlsFixture.http(Authorities.trust(root))) {
       var admin =
-          new AdminClient(http, URI.create("https://" + HOST + ":" + ports.adminPort()), START);
+          new AdminClient(
+              http,
+              URI.create("https://" + HOST + ":" + ports.adminPort()),
+              START,
+              AdminSecrets.NONE);
       await().atMost(START).until(() -> admin.status(false) instanceof Answer.Ok<NodeStatus>);
       ok(
           admin.bootstrap(

@@ -22,11 +22,7 @@ public final class MemberReports {
    * @param askedAt when the round began
    * @param seen also says how to reach the members
    */
-  public record Answers(Instant askedAt, List<NodeStatus> members, Optional<Observation> seen) {
-    public Answers(Instant askedAt, List<NodeStatus> members) {
-      this(askedAt, members, Optional.empty());
-    }
-  }
+  public record Answers(Instant askedAt, List<NodeStatus> members, Optional<Observation> seen) {}
 
   /** Records a round. */
   public void saw(RaftCluster cluster, Answers answers) {

@@ -43,11 +43,6 @@ public record ObservedVolume(
     nodes = Set.copyOf(nodes);
   }
 
-  /** A volume whose host has not been missed. */
-  public ObservedVolume(String name, Set<String> nodes, boolean local, String place) {
-    this(name, nodes, local, place, Optional.empty());
-  }
-
   /** Whether the volume is local to a Kubernetes node that does not exist. */
   public boolean lacksHost() {
     return local && nodes.isEmpty();
@@ -76,7 +71,8 @@ public record ObservedVolume(
             .flatMap(ObservedVolume::ties)
             .flatMap(rule -> rule.getValues().stream())
             .distinct()
-            .collect(joining(",")));
+            .collect(joining(",")),
+        Optional.empty());
   }
 
   private static boolean namesHost(NodeSelectorTerm term, List<Node> nodes) {

@@ -108,7 +108,8 @@ class TopologyCacheTest {
     node("a", "");
     volume("kubernetes.io/hostname", "a");
     assertThat(read(0).volumes())
-        .containsEntry("claim", new ObservedVolume("volume", Set.of("a"), true, "a"));
+        .containsEntry(
+            "claim", new ObservedVolume("volume", Set.of("a"), true, "a", Optional.empty()));
   }
 
   @Test
@@ -116,7 +117,8 @@ class TopologyCacheTest {
     node("a", "");
     volume("topology.kubernetes.io/zone", "z");
     assertThat(read(0).volumes())
-        .containsEntry("claim", new ObservedVolume("volume", Set.of(), false, "z"));
+        .containsEntry(
+            "claim", new ObservedVolume("volume", Set.of(), false, "z", Optional.empty()));
   }
 
   @ParameterizedTest

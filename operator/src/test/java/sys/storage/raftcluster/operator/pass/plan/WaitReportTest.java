@@ -333,9 +333,9 @@ class WaitReportTest {
     var volumes =
         Map.of(
             "claim-uid-0",
-            new ObservedVolume("anywhere", Set.of("a", "b"), false, ""),
+            new ObservedVolume("anywhere", Set.of("a", "b"), false, "", Optional.empty()),
             "claim-uid-1",
-            new ObservedVolume("local", Set.of("a"), true, "a"));
+            new ObservedVolume("local", Set.of("a"), true, "a", Optional.empty()));
     var topology =
         new ObservedTopology(
             Optional.empty(),

@@ -32,11 +32,6 @@ public final class AdminClient implements AdminApi, AuthApi, StandbyApi, EtcdMov
   private final Duration timeout;
   private final List<String> secrets;
 
-  /** Creates a client for a member that requires no secret. */
-  public AdminClient(HttpClient http, URI base, Duration timeout) {
-    this(http, base, timeout, AdminSecrets.NONE);
-  }
-
   /**
    * Creates a client for one member.
    *

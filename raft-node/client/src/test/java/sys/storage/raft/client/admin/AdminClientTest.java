@@ -60,7 +60,7 @@ class AdminClientTest {
   }
 
   private AdminClient client(URI base, Duration timeout) {
-    return new AdminClient(http, base, timeout);
+    return new AdminClient(http, base, timeout, AdminSecrets.NONE);
   }
 
   private Answer<AdminResult.Changed> commitNew(Duration timeout) {
@@ -196,7 +196,7 @@ class AdminClientTest {
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("http://host:port");
     }
-    assertThatThrownBy(() -> new AdminClient(http, node.uri(), Duration.ZERO))
+    assertThatThrownBy(() -> new AdminClient(http, node.uri(), Duration.ZERO, AdminSecrets.NONE))
         .hasMessageContaining("positive");
   }
 }

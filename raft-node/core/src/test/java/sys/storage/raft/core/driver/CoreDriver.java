@@ -182,7 +182,7 @@ public final class CoreDriver {
   }
 
   public Effects propose(int bytes) {
-    return step(new Event.Propose(nextRequest(), new byte[bytes]));
+    return step(new Event.Propose(nextRequest(), Entry.Kind.COMMAND, new byte[bytes], false));
   }
 
   /** Wins an election with the votes of the others, and makes the blank entry durable here. */

@@ -19,6 +19,7 @@ import sys.storage.raft.core.Role;
 import sys.storage.raft.core.SafetyMode;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.message.Envelope;
 import sys.storage.raft.core.message.Message;
 
@@ -96,7 +97,7 @@ public final class DrivenCluster {
   // Requests.
 
   public void propose(int leader, int bytes) {
-    node(leader).step(new Event.Propose(0, new byte[bytes]));
+    node(leader).step(new Event.Propose(0, Entry.Kind.COMMAND, new byte[bytes], false));
   }
 
   public void transferLeadership(int from, int to) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.core.Event;
+import sys.storage.raft.core.log.Entry;
 
 /** How long commands wait for company, in a round of a millisecond. */
 class GroupCommitTest {
@@ -83,7 +84,7 @@ class GroupCommitTest {
 
   private void arrive(int commands) {
     for (int i = 0; i < commands; i++) {
-      mailbox.offerCommand(new Event.Propose(i, new byte[] {1}));
+      mailbox.offerCommand(new Event.Propose(i, Entry.Kind.COMMAND, new byte[] {1}, false));
     }
   }
 

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import sys.storage.raft.core.Event;
 import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.message.Envelope;
 import sys.storage.raft.core.message.Message;
 
@@ -152,6 +153,6 @@ class MailboxTest {
   }
 
   private static Event.Propose command(long id) {
-    return new Event.Propose(id, new byte[] {1});
+    return new Event.Propose(id, Entry.Kind.COMMAND, new byte[] {1}, false);
   }
 }

@@ -27,6 +27,7 @@ import sys.storage.harness.fixtures.MemberLauncher;
 import sys.storage.harness.patience.Patience;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.AdminClient;
+import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.engine.member.FatalErrorHandler;
@@ -73,7 +74,10 @@ final class MemberServers extends Servers {
     for (String host : site.hosts) {
       var admin =
           new AdminClient(
-              http, URI.create(site.url(host, launcher.adminPort())), Duration.ofSeconds(10));
+              http,
+              URI.create(site.url(host, launcher.adminPort())),
+              Duration.ofSeconds(10),
+              AdminSecrets.NONE);
       if (admin.status(false) instanceof Answer.Ok<NodeStatus>(var status)) {
         statuses.add(status);
       }

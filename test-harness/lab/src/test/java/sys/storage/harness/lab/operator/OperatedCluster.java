@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sys.storage.harness.patience.Eventually;
 import sys.storage.raft.client.admin.AdminClient;
+import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.OperatorOptions;
 import sys.storage.raftcluster.operator.RaftOperator;
@@ -51,7 +52,10 @@ record OperatedCluster(KubernetesClient client, String namespace, RaftOperator o
             client,
             address ->
                 new AdminClient(
-                    http, URI.create("http://" + address + ":9090"), Duration.ofSeconds(1)),
+                    http,
+                    URI.create("http://" + address + ":9090"),
+                    Duration.ofSeconds(1),
+                    AdminSecrets.NONE),
             new OperatorOptions(Set.of(namespace), "", "", 1));
     operator.start();
     return operator;

@@ -195,7 +195,7 @@ final class Backups implements AutoCloseable {
     Manifest made =
         new BackupTaker(calls, store, world::now)
             .make(
-                new BackupTaker.Order(NAME, name, name, scheduled, options.owner(), quorum),
+                new BackupTaker.Order(NAME, name, name, scheduled, options.owner(), quorum, false),
                 options.members(),
                 new TransferThrottle(TransferThrottle.UNLIMITED),
                 cleanUp);
@@ -322,7 +322,7 @@ final class Backups implements AutoCloseable {
       var _ =
           new BackupTaker(calls, store, InstantSource.offset(world::now, later))
               .make(
-                  new BackupTaker.Order(NAME, name, name, false, options.owner(), quorum),
+                  new BackupTaker.Order(NAME, name, name, false, options.owner(), quorum, false),
                   options.members(),
                   new TransferThrottle(TransferThrottle.UNLIMITED),
                   _ -> {});
