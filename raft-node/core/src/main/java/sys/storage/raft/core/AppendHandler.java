@@ -22,6 +22,9 @@ final class AppendHandler {
     if (!node.isInstalling()) {
       log.commitTo(heartbeat.commit());
     }
+    if (heartbeat.readRound() == Message.Heartbeat.NO_ROUND) {
+      return;
+    }
     node.turn.send(
         new Message.HeartbeatResponse(
             node.to(heartbeat.envelope().from()),

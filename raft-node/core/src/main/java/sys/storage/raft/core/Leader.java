@@ -20,6 +20,7 @@ final class Leader implements RoleState {
   private final LogChanges log;
   private final Roles roles;
   private final Replication replication;
+  private final CommitNews news;
   private final LeaderPace pace;
   private final Reads reads;
   private final Removals removals;
@@ -42,9 +43,6 @@ final class Leader implements RoleState {
   private long settledIndex;
   private long nextHeartbeatNanos;
 
-  /** When to send peers the new commit index in a heartbeat, unless an append carries it first. */
-  private long newsDueNanos = Long.MAX_VALUE;
-
   private long silenceNanos;
 
   Leader(
@@ -58,6 +56,7 @@ final class Leader implements RoleState {
     this.roles = roles;
     this.transfer = transfer;
     this.replication = new Replication(node, log.safeguard(), snapshots);
+    this.news = new CommitNews(node, replication);
     this.pace = new LeaderPace(node, replication);
     this.reads = new Reads(node, replication);
     this.removals = new Removals(node);
@@ -199,7 +198,7 @@ final class Leader implements RoleState {
   /** A snapshot transfer is rate-limited, so it needs frequent ticks to send its chunks. */
   @Override
   public long dueNanos() {
-    long due = Math.min(nextHeartbeatNanos, newsDueNanos);
+    long due = Math.min(nextHeartbeatNanos, news.dueNanos());
     return replication.sendsSnapshots() ? Math.min(due, node.now() + SNAPSHOT_PACE_NANOS) : due;
   }
 
@@ -221,7 +220,7 @@ final class Leader implements RoleState {
     if (transfer.target().isEmpty() && (pace.isStuck() || pace.isSlow())) {
       replication.mostCaughtUpVoter().ifPresent(this::handOver);
     }
-    if (node.now() >= Math.min(nextHeartbeatNanos, newsDueNanos)) {
+    if (node.now() >= nextHeartbeatNanos) {
       beat();
       removals.repeat();
     }
@@ -262,22 +261,9 @@ final class Leader implements RoleState {
       beat();
     }
     replication.sendAppends();
-    planNews();
+    news.endTurn();
     if (transfer.proceed(replication)) {
       reads.surrenderLease();
-    }
-  }
-
-  /**
-   * Schedules an early heartbeat with the commit index. Normally the next append carries that
-   * index. If no append follows, watches and reads at a follower should not wait for the regular
-   * heartbeat.
-   */
-  private void planNews() {
-    if (!replication.hasNews()) {
-      newsDueNanos = Long.MAX_VALUE;
-    } else if (newsDueNanos == Long.MAX_VALUE) {
-      newsDueNanos = node.now() + replication.heartbeatIntervalNanos() / 2;
     }
   }
 

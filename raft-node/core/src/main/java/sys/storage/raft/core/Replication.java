@@ -1,5 +1,7 @@
 package sys.storage.raft.core;
 
+import static sys.storage.raft.core.message.Message.Heartbeat.NO_ROUND;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,9 +20,6 @@ import sys.storage.raft.core.replication.Progress;
 
 /** Replicates the log to the other members, and counts their acknowledgements. */
 final class Replication {
-
-  /** The round number of a heartbeat that confirms no read. Real rounds start at 1. */
-  private static final long NO_ROUND = 0;
 
   /** A probe is repeated until it is answered, so a larger one goes without its entries. */
   private static final int MAX_PROBE_BYTES = 4 << 10;
@@ -213,10 +212,9 @@ final class Replication {
   }
 
   /**
-   * Sends each peer the entries that it lacks, as far as its window allows. The commit index
-   * travels with the next append or heartbeat, because a separate message per commit would double
-   * the traffic. The exception is a peer that still lacked committed entries at the last heartbeat.
-   * That peer gets the commit index as soon as it acknowledges them.
+   * Sends each peer the entries that it lacks, as far as its window allows. A peer that still
+   * lacked committed entries at the last heartbeat gets the commit index as soon as it acknowledges
+   * them, because a read may wait there. {@link CommitNews} serves the other peers.
    */
   void sendAppends() {
     for (Peer peer : peers.values()) {
@@ -358,11 +356,24 @@ final class Replication {
   /** Whether a peer holds committed entries but has not been sent their commit index. */
   boolean hasNews() {
     for (Peer peer : peers.values()) {
-      if (peer.toldCommit < Math.min(peer.progress.match(), node.commit())) {
+      if (lacksCommit(peer)) {
         return true;
       }
     }
     return false;
+  }
+
+  private boolean lacksCommit(Peer peer) {
+    return peer.toldCommit < Math.min(peer.progress.match(), node.commit());
+  }
+
+  /** Sends the commit index to the peers that hold committed entries and have not been sent it. */
+  void sendNews() {
+    for (Peer peer : peers.values()) {
+      if (lacksCommit(peer)) {
+        sendHeartbeat(peer, NO_ROUND);
+      }
+    }
   }
 
   /**

@@ -83,14 +83,24 @@ class CommitTest {
 
     core.propose(8);
     core.receive(core.accepted(B, 3), core.accepted(C, 3));
-    assertThat(commitsTold(core.elapse(49))).isEmpty();
     assertThat(commitsTold(core.elapse(1))).containsExactly(3L, 3L);
 
     core.propose(8);
-    core.receive(core.accepted(B, 4), core.accepted(C, 4));
-    core.propose(8); // tells of the entry before
-    assertThat(commitsTold(core.elapse(99))).as("nothing is new").isEmpty();
-    assertThat(commitsTold(core.elapse(1))).hasSize(2);
+    assertThat(commitsTold(core.receive(core.accepted(B, 4), core.accepted(C, 4))))
+        .as("at once, because the last wait for an append was in vain")
+        .containsExactly(4L, 4L);
+    assertThat(commitsTold(core.elapse(1))).as("nothing is new").isEmpty();
+  }
+
+  @Test
+  void underLoadTheCommitIndexCostsNoMessage() {
+    core.lead(B);
+    core.receive(core.accepted(B, 2), core.accepted(C, 2));
+    for (long index = 3; index < 200; index++) {
+      assertThat(commitsTold(core.propose(8))).isEmpty();
+      assertThat(commitsTold(core.receive(core.accepted(B, index), core.accepted(C, index))))
+          .isEmpty();
+    }
   }
 
   private static List<Long> commitsTold(Effects effects) {

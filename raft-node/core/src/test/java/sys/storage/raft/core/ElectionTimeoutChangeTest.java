@@ -116,7 +116,9 @@ class ElectionTimeoutChangeTest {
   void aFollowerTellsItsTimeout() {
     CoreDriver follower = CoreDriver.withVoters(A, B, C);
     assertThat(
-            sent(follower.receive(follower.heartbeat(B, 1)), Message.HeartbeatResponse.class)
+            sent(
+                    follower.receive(new Message.Heartbeat(follower.from(B, 1), 0, 1)),
+                    Message.HeartbeatResponse.class)
                 .getFirst()
                 .promisedNanos())
         .isEqualTo(300_000_000);

@@ -346,13 +346,13 @@ class MembershipTest {
     assertThat(sent(effects, Message.Removed.class, C))
         .singleElement()
         .returns(index, Message.Removed::configurationIndex);
-    assertThat(sent(core.elapse(50), Message.Removed.class, C)).hasSize(1);
+    assertThat(sent(core.elapse(100), Message.Removed.class, C)).hasSize(1);
     core.receive(new Message.RemovedResponse(core.from(C, 99), index));
     assertThat(core.status().role())
         .as("the term of a removed member is no concern")
         .isEqualTo(Role.LEADER);
     assertThat(core.status().removalConfirmed()).containsExactly(C);
-    assertThat(sent(core.elapse(50), Message.Removed.class, C)).isEmpty();
+    assertThat(sent(core.elapse(100), Message.Removed.class, C)).isEmpty();
     assertThat(refusal(change(new MembershipChange.AddLearner(C))))
         .isInstanceOf(Refusal.Illegal.class);
   }

@@ -75,7 +75,11 @@ public sealed interface Message {
    * @param commit never more than what the receiver is known to hold
    * @param readRound number of the leader's latest round of leadership confirmation; echoed
    */
-  record Heartbeat(Envelope envelope, long commit, long readRound) implements Message {}
+  record Heartbeat(Envelope envelope, long commit, long readRound) implements Message {
+
+    /** Marks a heartbeat that only carries the commit index, and needs no response. */
+    public static final long NO_ROUND = 0;
+  }
 
   /**
    * @param readRound the round of the heartbeat that is answered

@@ -69,6 +69,7 @@ public final class Invariants implements Probe {
             kept,
             new MatchIsDurable(history),
             new CommitRule(history),
+            new CommitsAreTold(),
             new QuorumHoldsCommitted(history),
             new DurableBeforeAcknowledged(),
             durability,

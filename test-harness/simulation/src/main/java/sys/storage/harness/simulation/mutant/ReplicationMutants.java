@@ -59,6 +59,11 @@ final class ReplicationMutants {
             killedBy(Changes.CORE),
             core("Inbox", new CallGives("learnCommitted", "matches", true))),
         mutant(
+            "a commit waits for the next heartbeat",
+            "A watch at a follower would get its event tens of milliseconds late.",
+            killedBy("CommitsAreTold"),
+            core("Replication", new Returns("hasNews", false))),
+        mutant(
             "a lost append is never noticed",
             "An idle cluster would never send it again (braft #292).",
             killedBy("Liveness"),
