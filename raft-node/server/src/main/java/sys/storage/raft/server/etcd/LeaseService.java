@@ -129,10 +129,17 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   public void leaseTimeToLive(
       LeaseTimeToLiveRequest request, StreamObserver<LeaseTimeToLiveResponse> out) {
     var query = new LeaderQuery.LeaseTimeToLive(request.getID(), request.getKeys());
-    long room = request.getKeys() ? LeaderQuery.LeaseTimeToLive.MAX_KEY_BYTES : 0;
+    CallMemory memory = CallMemory.current();
+    long room = LeaderQuery.LeaseTimeToLive.MAX_KEY_BYTES;
+    // Most leases have few keys, and room for the largest answer would let few calls run at once.
     EncodedResponse.respond(
-        CallMemory.current()
-            .withRoomFor(room, () -> askLeader(query, room))
+        askLeader(query, 0)
+            .exceptionallyComposeAsync(
+                failure ->
+                    EtcdErrors.isFor(failure, Reason.RESPONSE_TOO_LARGE)
+                        ? memory.withRoomFor(room, () -> askLeader(query, room))
+                        : CompletableFuture.failedFuture(failure),
+                Context.current().fixedContextExecutor(Runnable::run))
             .exceptionallyCompose(failure -> CompletableFuture.failedFuture(withRemedy(failure))),
         out);
   }

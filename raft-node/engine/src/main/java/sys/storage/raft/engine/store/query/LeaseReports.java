@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import sys.storage.raft.engine.resources.memory.MemoryPool;
 import sys.storage.raft.engine.state.auth.PermissionChecker;
 import sys.storage.raft.engine.state.command.Caller;
 import sys.storage.raft.engine.state.command.EtcdFailure;
@@ -20,7 +21,8 @@ record LeaseReports(ReadableLeases state, Lessor lessor) {
   private static final int MAX_KEYS = 100_000;
   private static final int KEYS_PER_READ = 256;
 
-  LeaseTimeToLiveResponse timeToLive(Caller caller, long id, boolean withKeys) throws EtcdFailure {
+  LeaseTimeToLiveResponse timeToLive(Caller caller, long id, boolean withKeys, long roomBytes)
+      throws EtcdFailure {
     if (state.rights().areChecked()) {
       state.rights().requireUser(caller);
       if (withKeys) {
@@ -33,13 +35,14 @@ record LeaseReports(ReadableLeases state, Lessor lessor) {
       return response.setTTL(-1).build();
     }
     if (withKeys) {
-      addKeys(id, response);
+      addKeys(id, Math.max(roomBytes, MemoryPool.SMALL_BYTES), response);
     }
     long seconds = granted.getAsLong();
     return response.setGrantedTTL(seconds).setTTL(lessor.secondsLeft(id).orElse(seconds)).build();
   }
 
-  private void addKeys(long id, LeaseTimeToLiveResponse.Builder response) throws EtcdFailure {
+  private void addKeys(long id, long mostBytes, LeaseTimeToLiveResponse.Builder response)
+      throws EtcdFailure {
     long bytes = 0;
     List<Key> keys = state.keysOfLease(id, Optional.empty(), KEYS_PER_READ);
     while (!keys.isEmpty() && response.getKeysCount() < MAX_KEYS) {
@@ -47,7 +50,7 @@ record LeaseReports(ReadableLeases state, Lessor lessor) {
         response.addKeys(ByteString.copyFrom(key.bytes()));
         bytes += key.bytes().length;
       }
-      if (bytes > LeaderQuery.LeaseTimeToLive.MAX_KEY_BYTES) {
+      if (bytes > mostBytes) {
         throw new EtcdFailure(EtcdFailure.Reason.RESPONSE_TOO_LARGE);
       }
       keys = state.keysOfLease(id, Optional.of(keys.getLast()), KEYS_PER_READ);

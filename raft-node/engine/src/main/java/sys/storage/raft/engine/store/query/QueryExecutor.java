@@ -152,7 +152,9 @@ public final class QueryExecutor implements Queries {
       case LeaderQuery.Txn(TxnRequest txn) ->
           small(EtcdTxnReader.read(state, txn, caller, responses));
       case LeaderQuery.LeaseTimeToLive(long id, boolean withKeys) ->
-          withHeader(etcdRevision, leases.timeToLive(caller, id, withKeys).toByteString());
+          withHeader(
+              etcdRevision,
+              leases.timeToLive(caller, id, withKeys, request.roomBytes()).toByteString());
       case LeaderQuery.LeaseList() -> withHeader(etcdRevision, leases.list(caller).toByteString());
       case LeaderQuery.SameUsersAndMembers _ -> withHeader(etcdRevision, ByteString.EMPTY);
     };
