@@ -2,7 +2,10 @@ package sys.storage.raft.engine.state.etcd;
 
 import com.google.protobuf.CodedOutputStream;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
@@ -20,8 +23,10 @@ import sys.storage.raft.etcd.api.RangeResponse;
  * Encodes the response to a range request, without its header, while the keys are read. The memory
  * in use does not depend on the size of the range.
  *
- * <p>A sorted range is read in passes. Each pass looks at all keys, and selects as many of the next
- * keys in the sort order as fit into a fixed amount of memory.
+ * <p>A range in descending key order is read twice: forwards for the bounds of its slices, and then
+ * slice by slice from its end. Any other sorted range is read in passes. Each pass looks at all
+ * keys, and selects as many of the next keys in the sort order as fit into a fixed amount of
+ * memory.
  */
 final class EtcdRangeEncoder {
 
@@ -61,6 +66,8 @@ final class EtcdRangeEncoder {
   private void encode() throws IOException, EtcdFailure {
     if (request.getCountOnly()) {
       count = source.count(range);
+    } else if (EtcdRangeOrder.needsSorting(request) && request.getSortTarget() == SortTarget.KEY) {
+      encodeDescending();
     } else if (EtcdRangeOrder.needsSorting(request)) {
       encodeSorted();
     } else {
@@ -115,6 +122,50 @@ final class EtcdRangeEncoder {
       written++;
     }
     return !more;
+  }
+
+  private void encodeDescending() throws IOException, EtcdFailure {
+    count = source.count(range);
+    Optional<Key> end = range.to();
+    do {
+      for (Key start : lastSliceStarts(new KeyRange(range.from(), end)).reversed()) {
+        for (KeyValue item : all(new KeyRange(Optional.of(start), end)).reversed()) {
+          if (EtcdRangeOrder.passes(request, item) && !write(item)) {
+            return;
+          }
+        }
+        end = Optional.of(start);
+      }
+    } while (!end.equals(range.from()));
+  }
+
+  /** Returns where the last slices of a range begin, as many as fit into the memory for sorting. */
+  private Deque<Key> lastSliceStarts(KeyRange part) throws EtcdFailure {
+    var starts = new ArrayDeque<Key>();
+    long bytes = 0;
+    Optional<Key> after = Optional.empty();
+    do {
+      starts.add(after.map(Key::next).or(part::from).orElseThrow());
+      bytes += starts.getLast().bytes().length + KeyValue.OBJECT_BYTES;
+      // The last slice may be empty, so two are needed to make progress.
+      while (bytes > limits.sortBytes() && starts.size() > 2) {
+        bytes -= starts.removeFirst().bytes().length + KeyValue.OBJECT_BYTES;
+      }
+      after = source.read(part, after).resumeAfter();
+    } while (after.isPresent());
+    return starts;
+  }
+
+  /** Reads the keys of a former slice. Keys that were written since then may have split it. */
+  private List<KeyValue> all(KeyRange part) throws EtcdFailure {
+    var items = new ArrayList<KeyValue>();
+    Optional<Key> after = Optional.empty();
+    do {
+      Keyspace.Slice slice = source.read(part, after);
+      items.addAll(slice.items());
+      after = slice.resumeAfter();
+    } while (after.isPresent());
+    return items;
   }
 
   private void encodeSorted() throws IOException, EtcdFailure {

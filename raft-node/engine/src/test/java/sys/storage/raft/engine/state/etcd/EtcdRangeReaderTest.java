@@ -11,8 +11,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -24,8 +26,12 @@ import sys.storage.raft.engine.resources.memory.ResponseBuilder;
 import sys.storage.raft.engine.resources.memory.TestAccounts;
 import sys.storage.raft.engine.state.StateDriver;
 import sys.storage.raft.engine.state.command.EtcdFailure;
+import sys.storage.raft.engine.state.command.Key;
+import sys.storage.raft.engine.state.command.KeyRange;
 import sys.storage.raft.engine.state.command.Operation;
+import sys.storage.raft.engine.state.keyspace.Keyspace;
 import sys.storage.raft.engine.state.read.PinnedRevision;
+import sys.storage.raft.engine.state.read.RangeSource;
 import sys.storage.raft.etcd.api.KeyValue;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeRequest.SortOrder;
@@ -121,6 +127,53 @@ class EtcdRangeReaderTest {
       var limits = new EtcdRangeEncoder.Limits(Integer.MAX_VALUE, random.nextInt(5_000, 50_000));
       assertThat(encode(request, limits)).as("%s", request).isEqualTo(sortedAtOnce(all, request));
     }
+  }
+
+  @Test
+  void aDescendingRangeReadsEachSliceTwice() throws Exception {
+    apply(_ -> true, number -> put(key(number), LARGE));
+    var items = new AtomicLong();
+    var bytes = new ByteArrayOutputStream();
+    try (PinnedRevision pinned = EtcdRangeReader.found(driver.state.pin(OptionalLong.empty()))) {
+      RangeSource counting =
+          new RangeSource() {
+            @Override
+            public Keyspace.Slice read(KeyRange range, Optional<Key> after, int limit)
+                throws EtcdFailure {
+              Keyspace.Slice slice = pinned.read(range, after, limit);
+              items.addAndGet(slice.items().size());
+              return slice;
+            }
+
+            @Override
+            public long count(KeyRange range) throws EtcdFailure {
+              return pinned.count(range);
+            }
+
+            @Override
+            public sys.storage.raft.engine.state.command.KeyValue get(Key key) throws EtcdFailure {
+              return pinned.get(key);
+            }
+          };
+      EtcdRangeEncoder.encode(
+          ofAllKeys(RangeRequest.newBuilder().setSortOrder(SortOrder.DESCEND)),
+          counting,
+          new EtcdRangeEncoder.Limits(Integer.MAX_VALUE, 20_000),
+          CodedOutputStream.newInstance(bytes));
+    }
+
+    assertThat(RangeResponse.parseFrom(bytes.toByteArray()).getKvsCount()).isEqualTo(KEYS);
+    assertThat(items).hasValue(2 * KEYS);
+  }
+
+  @Test
+  void aDescendingRangeIsWholeIfFewBoundsFitIntoMemory() throws Exception {
+    apply(_ -> true, number -> put(key(number), LARGE));
+    RangeRequest.Builder request =
+        RangeRequest.newBuilder().setSortOrder(SortOrder.DESCEND).setKeysOnly(true);
+
+    assertThat(encode(request, new EtcdRangeEncoder.Limits(Integer.MAX_VALUE, 1)))
+        .isEqualTo(sortedAtOnce(read(RangeRequest.newBuilder()).getKvsList(), request));
   }
 
   private static RangeResponse sortedAtOnce(List<KeyValue> all, RangeRequest.Builder request) {
