@@ -286,6 +286,11 @@ public final class HistoryCompactor {
         limits.historyBytes() - history.bytesFrom(next), Math.min(forReaders, free / 17 * 16));
   }
 
+  /** Whether each key that a change at or after this position has deleted still has a record. */
+  boolean hasTombstonesFrom(long position) {
+    return position >= swept;
+  }
+
   /** Sets the readers for which a surplus is kept. */
   public void keepFor(HistoryPins readers) {
     pins = readers;

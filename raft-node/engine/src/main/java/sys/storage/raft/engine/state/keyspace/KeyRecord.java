@@ -2,6 +2,7 @@ package sys.storage.raft.engine.state.keyspace;
 
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.OptionalLong;
 import sys.storage.raft.engine.state.command.Key;
 import sys.storage.raft.engine.state.command.KeyValue;
 import sys.storage.raft.engine.state.command.Value;
@@ -48,6 +49,12 @@ record KeyRecord(long modRevision, long lastChange, Optional<KeyValue> live) {
         .putLong(live.get().version())
         .putLong(live.get().lease())
         .put(value);
+  }
+
+  /** Returns the position of a record's last change, unless that is older than a revision. */
+  static OptionalLong lastChangeSince(long revision, OffHeapBlockStore blocks, int block) {
+    ByteBuffer in = ByteBuffer.wrap(blocks.beginning(block, DELETED_BYTES));
+    return in.getLong() >= revision ? OptionalLong.of(in.getLong()) : OptionalLong.empty();
   }
 
   static KeyRecord read(Key key, OffHeapBlockStore blocks, int block) {

@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import sys.storage.raft.engine.state.command.Key;
 import sys.storage.raft.engine.state.command.KeyRange;
 import sys.storage.raft.engine.state.command.KeyValue;
@@ -124,6 +125,10 @@ public final class KeyRecordStore implements AutoCloseable {
 
   KeyRecord read(Entry entry) {
     return KeyRecord.read(entry.key(), blocks, entry.block());
+  }
+
+  OptionalLong lastChangeSince(long revision, Entry entry) {
+    return KeyRecord.lastChangeSince(revision, blocks, entry.block());
   }
 
   /** Returns the length of the key and its value, or 0 for a tombstone. */

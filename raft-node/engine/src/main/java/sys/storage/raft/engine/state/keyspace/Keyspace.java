@@ -454,6 +454,35 @@ public final class Keyspace implements AutoCloseable {
     return range.isEmpty() ? Amount.ZERO : records.count(range);
   }
 
+  /**
+   * Returns the position of the first change since a revision for each changed key of a range.
+   *
+   * @param revision the history must hold its changes
+   * @return empty if the range has more records than {@code most}, or if some may be gone
+   */
+  public Optional<List<Long>> firstChangesSince(long revision, KeyRange range, int most) {
+    if (!compactor.hasTombstonesFrom(history.startOf(revision))
+        || (range.onlyKey().isEmpty() && amount(range).keys() > most)) {
+      return Optional.empty();
+    }
+    var positions = new ArrayList<Long>();
+    Iterator<KeyRecordStore.Entry> entries = entriesFrom(range, Optional.empty());
+    for (int looked = 0; entries.hasNext(); looked++) {
+      KeyRecordStore.Entry entry = entries.next();
+      if (!range.endsBehind(entry.key())) {
+        break;
+      }
+      if (looked == most) {
+        return Optional.empty();
+      }
+      records
+          .lastChangeSince(revision, entry)
+          .ifPresent(
+              last -> positions.add(history.firstChangeAfter(entry.key(), last, revision - 1)));
+    }
+    return Optional.of(positions);
+  }
+
   private Iterator<KeyRecordStore.Entry> entriesFrom(KeyRange range, Optional<Key> after) {
     if (after.isPresent() && range.from().map(p -> p.compareTo(after.get()) <= 0).orElse(true)) {
       return records.from(after.get(), false);

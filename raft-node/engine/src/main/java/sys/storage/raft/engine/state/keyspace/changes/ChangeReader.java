@@ -29,12 +29,15 @@ public final class ChangeReader {
     var events = new ArrayList<ChangeEvent>();
     long bytes = 0;
     int looked = 0;
-    for (long revision = from.revision(); revision <= keyspace.revision(); revision++) {
+    Candidates candidates = Candidates.of(keyspace, range, from);
+    for (long revision = from.revision(); revision <= keyspace.revision(); ) {
       boolean first = revision == from.revision();
       int earlierEvents = events.size();
       long start = history.startOf(revision);
       long end = history.startOf(revision + 1);
-      long position = history.mayTouch(revision, range) ? start + (first ? from.offset() : 0) : end;
+      long position =
+          candidates.from(
+              history.mayTouch(revision, range) ? start + (first ? from.offset() : 0) : end);
       for (; position < end && bytes <= maxBytes && looked < History.SLICE_CHANGES; looked++) {
         ChangeEvent event = history.recentEvents().find(position, withBefore);
         Key key = event == null ? history.keyAt(position) : event.key();
@@ -46,7 +49,7 @@ public final class ChangeReader {
           events.add(event);
           bytes += event.bytes();
         }
-        position = history.after(position);
+        position = candidates.from(history.after(position));
       }
       boolean overflows = position < end || bytes > maxBytes;
       if (overflows && !first) {
@@ -58,6 +61,7 @@ public final class ChangeReader {
       if (overflows || from.isWithinRevision()) {
         return new ChangesResult.Events(events, revision + 1);
       }
+      revision = position < history.end() ? history.revisionAt(position) : Long.MAX_VALUE;
     }
     return new ChangesResult.Events(events, Math.max(from.revision(), keyspace.revision() + 1));
   }
