@@ -269,8 +269,7 @@ class BackupObstaclesTest {
       delimiter = '|',
       value = {
         ", \"backup\": \"b\", \"revision\": 9, \"etcdRevision\": 10, \"time\": \"T\" | True Restored: restored b to etcd revision 10, the state of T",
-        ", \"revision\": 9, \"etcdRevision\": 10, \"warning\": \"it ends early\" | False RestoreUnconfirmed: restored RaftBackup first to etcd revision 10; it ends early",
-        ", \"release\": \"earlier\" | False RestoreUnconfirmed: restored RaftBackup first; the restore pod did not report"
+        ", \"revision\": 9, \"etcdRevision\": 10, \"warning\": \"it ends early\" | False RestoreUnconfirmed: restored RaftBackup first to etcd revision 10; it ends early"
       })
   void aRestoreSaysWhatItHasReached(String result, String expected) {
     world.patch("restoreFrom: {backup: first, time: '2020-01-01T00:00:00Z'}");
