@@ -53,7 +53,7 @@ class LivePageTest {
       next(browser, "Read on both sides of the cut");
       ready(browser, "Heal the network");
       assertThat(browser.element(LEFT + ".outcome").getText())
-          .contains("read b from member 1", "read c from member 2");
+          .contains("read b from member 0", "read c from member 2");
       assertResultsAreInView(browser);
       browser.keepScreenshot("live-read"); // The README's picture.
 
@@ -64,7 +64,7 @@ class LivePageTest {
       assertThat(browser.element(LEFT + ".end .no").getText()).contains("no order");
       assertThat(browser.element(RIGHT + ".end .yes").getText()).contains(": linearizable");
       assertThat(browser.element(RIGHT + ".requests").getText())
-          .contains("Write k = c: member 1 says “written”");
+          .contains("Write k = c: member 0 says “written”");
       assertResultsAreInView(browser);
       browser.keepScreenshot("live-end");
       browser.assertQuiet();
