@@ -24,6 +24,8 @@ final class CommandsTest {
 
   private static final Pattern SUITE = Pattern.compile("suite NAME=([a-z][a-z0-9-]+)");
 
+  private static final Pattern SCRIPT = Pattern.compile("\\bscripts/[a-z][\\w/.-]*[a-z]");
+
   @Test
   void everyTargetInTheDocumentsHasARecipe() throws IOException, InterruptedException {
     Set<String> targets = targets();
@@ -43,6 +45,17 @@ final class CommandsTest {
                 .map(result -> result.group(1)))
         .hasSizeGreaterThan(10)
         .allMatch(name -> table.contains("\nsuite " + name + ":"));
+  }
+
+  @Test
+  void everyScriptThatIsNamedExists() throws IOException {
+    assertThat(
+            SourceTree.files(".*\\.(md|txt)|(bin|scripts)/.*|Makefile|Dockerfile").stream()
+                .flatMap(file -> SCRIPT.matcher(text(file)).results())
+                .map(result -> ROOT.resolve(result.group()))
+                .distinct())
+        .hasSizeGreaterThan(20)
+        .allMatch(Files::exists);
   }
 
   private static Set<String> targets() throws IOException {
