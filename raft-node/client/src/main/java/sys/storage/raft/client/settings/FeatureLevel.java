@@ -36,6 +36,8 @@ public enum FeatureLevel {
 
   /** The log records for how long a lease has not been renewed since a change of leader. */
   SILENT_LEASES(15),
+  /** A leader lists only as many keys of a lease as the asking member has room for. */
+  SMALL_LEASE_ANSWERS(15),
 
   /** A copy of etcd can record that a person accepts the loss of v2 keys. */
   V2_KEYS_ACCEPTED(15);

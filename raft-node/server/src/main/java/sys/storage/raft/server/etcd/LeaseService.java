@@ -7,6 +7,8 @@ import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.engine.member.MemberView;
 import sys.storage.raft.engine.resources.memory.MemoryAccount;
 import sys.storage.raft.engine.state.command.EtcdCommand.Kind;
@@ -131,16 +133,23 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     var query = new LeaderQuery.LeaseTimeToLive(request.getID(), request.getKeys());
     CallMemory memory = CallMemory.current();
     long room = LeaderQuery.LeaseTimeToLive.MAX_KEY_BYTES;
+    Supplier<CompletableFuture<EncodedResponse>> withRoom =
+        () -> memory.withRoomFor(room, () -> askLeader(query, room));
     // Most leases have few keys, and room for the largest answer would let few calls run at once.
+    // A leader of 0.6.0 would send that answer even without room.
+    int level = store.node().view().map(MemberView::featureLevel).orElse(0);
+    CompletableFuture<EncodedResponse> answer =
+        request.getKeys() && !FeatureLevel.SMALL_LEASE_ANSWERS.isActiveAt(level)
+            ? withRoom.get()
+            : askLeader(query, 0)
+                .exceptionallyComposeAsync(
+                    failure ->
+                        EtcdErrors.isFor(failure, Reason.RESPONSE_TOO_LARGE)
+                            ? withRoom.get()
+                            : CompletableFuture.failedFuture(failure),
+                    Context.current().fixedContextExecutor(Runnable::run));
     EncodedResponse.respond(
-        askLeader(query, 0)
-            .exceptionallyComposeAsync(
-                failure ->
-                    EtcdErrors.isFor(failure, Reason.RESPONSE_TOO_LARGE)
-                        ? memory.withRoomFor(room, () -> askLeader(query, room))
-                        : CompletableFuture.failedFuture(failure),
-                Context.current().fixedContextExecutor(Runnable::run))
-            .exceptionallyCompose(failure -> CompletableFuture.failedFuture(withRemedy(failure))),
+        answer.exceptionallyCompose(failure -> CompletableFuture.failedFuture(withRemedy(failure))),
         out);
   }
 
