@@ -113,7 +113,7 @@ public final class FaultInjector {
       case BLACKOUT -> scene.machines().stream().map(disks::losePower).toList();
       case KILL -> List.of(disks.kill(scene.any()));
       case PAUSE -> List.of(leaders.pause(leaderOrAny()));
-      case SUSPENSION -> List.of(leaders.suspend(leaderOrAny()));
+      case SUSPENSION -> leaders.suspend(leaderOrAny());
       case WIPE -> disks.wipe(scene.any());
       case COPY -> List.of(new MachineStep.Copy(leaderOrAny()));
       case DISK_DAMAGE -> disks.damage(scene.any());

@@ -85,9 +85,19 @@ final class LeaderFaults {
     return pause(victim, draws.between(1, 5 * timeoutMillis()));
   }
 
-  Step suspend(String victim) {
-    return new MachineStep.Suspend(
-        victim, Duration.ofMillis(draws.between(timeoutMillis(), 5 * timeoutMillis())));
+  /** Half of the victims wake up cut off, so that only their own clock can end their lease. */
+  List<Step> suspend(String victim) {
+    var steps = new ArrayList<Step>();
+    long longestMillis = 5 * timeoutMillis();
+    if (draws.chance(0.5)) {
+      readAt(victim);
+      steps.addAll(isolated(victim));
+      longestMillis = 2 * timeoutMillis();
+    }
+    steps.add(
+        new MachineStep.Suspend(
+            victim, Duration.ofMillis(draws.between(timeoutMillis(), longestMillis))));
+    return steps;
   }
 
   private static Step pause(String victim, long millis) {

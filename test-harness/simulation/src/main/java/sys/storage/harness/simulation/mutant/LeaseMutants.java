@@ -82,7 +82,10 @@ final class LeaseMutants {
             "a leader tracks only the leases that it has granted or renewed",
             "The leases of earlier leaders, and grants with an unknown outcome, must expire too.",
             killedBy("Liveness", "LeasesEndInTime"),
-            server("engine.store.lease.LeaseExpiryTracker", new CallSkipped("update", "put"))),
+            server(
+                "engine.store.lease.LeaseExpiryTracker",
+                new CallSkipped("update", "put"),
+                new CallSkipped("shorten", "put"))),
         mutant(
             "a lease lasts twice as long as it was granted for",
             "Others wait for the lock of a client that has died until its lease ends.",
