@@ -69,7 +69,7 @@ public final class ClusterAlarms {
 
   /** Returns what this member itself knows to be wrong with its data. */
   public Optional<String> corruption() {
-    return node.member().flatMap(RaftMember::snapshotDamage).or(split::problem);
+    return node.member().flatMap(RaftMember::snapshotDamage).or(split::problem).or(node::distrust);
   }
 
   /** Returns the report of this member. */
