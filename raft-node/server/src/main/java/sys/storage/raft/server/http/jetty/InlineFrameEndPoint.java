@@ -38,7 +38,17 @@ final class InlineFrameEndPoint extends SocketChannelEndPoint {
 
   @Override
   public void fillInterested(Callback callback) {
-    super.fillInterested(takesFrames() ? new OnReadingThread(this, callback) : callback);
+    super.fillInterested(inline(callback));
+  }
+
+  /** A TLS connection asks in this way. */
+  @Override
+  public boolean tryFillInterested(Callback callback) {
+    return super.tryFillInterested(inline(callback));
+  }
+
+  private Callback inline(Callback callback) {
+    return takesFrames() ? new OnReadingThread(this, callback) : callback;
   }
 
   private boolean takesFrames() {

@@ -9,14 +9,21 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
+import org.eclipse.jetty.util.thread.Invocable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,6 +54,7 @@ class TlsPortTest {
   private final SSLContext trust;
   private final NodeTls tls;
   private final HttpPort port;
+  private final BlockingQueue<Boolean> onReadingThread = new LinkedBlockingQueue<>();
   private final List<Socket> clients = new ArrayList<>();
 
   TlsPortTest(@TempDir Path root) throws IOException {
@@ -66,6 +74,11 @@ class TlsPortTest {
               config.routes.get("/kv", ctx -> ctx.result("value"));
               config.routes.get("/kv/<key>", ctx -> ctx.result("value"));
               config.routes.get("/health/live", ctx -> ctx.result("alive"));
+              config.routes.ws(
+                  "/stream",
+                  ws ->
+                      ws.onBinaryMessage(
+                          _ -> onReadingThread.add(Invocable.isNonBlockingInvocation())));
             });
   }
 
@@ -176,6 +189,28 @@ class TlsPortTest {
     assertThat(kubelet.getInputStream().read()).as("the connection is closed").isEqualTo(-1);
     for (String path : List.of("/kv/../health", "/kv/%2e%2e/health/live", "/health/../kv")) {
       assertThat(ask(plain(), path)).as(path).isEqualTo(400);
+    }
+  }
+
+  /** The first frames may come with the thread that has opened the connection. */
+  @Test
+  void theThreadThatDecryptsAlsoTakesFrames() {
+    try (HttpClient http = HttpClient.newBuilder().sslContext(trust).build()) {
+      WebSocket socket =
+          http.newWebSocketBuilder()
+              .buildAsync(
+                  URI.create("wss://%s:%d/stream".formatted(HERE, port.port())),
+                  new WebSocket.Listener() {})
+              .join();
+      try {
+        await()
+            .until(() -> {
+              socket.sendBinary(ByteBuffer.allocate(1), true).join();
+              return onReadingThread.take();
+            });
+      } finally {
+        socket.abort();
+      }
     }
   }
 }
