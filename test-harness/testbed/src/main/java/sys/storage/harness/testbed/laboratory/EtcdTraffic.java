@@ -1,6 +1,7 @@
 package sys.storage.harness.testbed.laboratory;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Channel;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -57,9 +58,9 @@ final class EtcdTraffic {
   private static final ByteString VALUE = ByteString.copyFromUtf8("value".repeat(20));
   private static final ByteString OBJECT = ByteString.copyFromUtf8("value".repeat(300));
 
-  private final ManagedChannel member;
+  private final Channel member;
 
-  private EtcdTraffic(ManagedChannel member) {
+  private EtcdTraffic(Channel member) {
     this.member = member;
   }
 
@@ -71,6 +72,11 @@ final class EtcdTraffic {
    */
   static void send(URI address) {
     connected(address, EtcdTraffic::sendAll);
+  }
+
+  /** Sends the requests that need no rights beyond the keys below {@code training/}. */
+  static void send(Channel member) {
+    new EtcdTraffic(member).sendUsual();
   }
 
   /** Sends only the requests of a single client. */
@@ -105,11 +111,20 @@ final class EtcdTraffic {
   }
 
   private void sendAll() {
+    sendRareRequests(sendUsual());
+  }
+
+  /** Returns the revision of the first write. */
+  private long sendUsual() {
     long lease = lease();
     long firstRevision = sendAsOneClient(lease);
     sendConcurrently(lease);
     sendBulk();
-    sendRareRequests(lease, firstRevision);
+    var leases =
+        LeaseGrpc.newBlockingStub(member).withDeadlineAfter(LIMIT_SECONDS, TimeUnit.SECONDS);
+    leases.leaseTimeToLive(LeaseTimeToLiveRequest.newBuilder().setID(lease).build());
+    leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build());
+    return firstRevision;
   }
 
   /** Returns the revision of the first write. */
@@ -208,7 +223,7 @@ final class EtcdTraffic {
   }
 
   /** Loads the classes of calls that Kubernetes, Patroni and etcdctl make now and then. */
-  private void sendRareRequests(long lease, long oldRevision) {
+  private void sendRareRequests(long oldRevision) {
     Deadline limit = Deadline.after(LIMIT_SECONDS, TimeUnit.SECONDS);
     var kv = KVGrpc.newBlockingStub(member).withDeadline(limit);
     kv.compact(CompactionRequest.newBuilder().setRevision(oldRevision + 1).build());
@@ -219,9 +234,7 @@ final class EtcdTraffic {
         throw e;
       }
     }
-    var leases = LeaseGrpc.newBlockingStub(member).withDeadline(limit);
-    leases.leaseTimeToLive(LeaseTimeToLiveRequest.newBuilder().setID(lease).build());
-    leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build());
+
     MaintenanceGrpc.newBlockingStub(member)
         .withDeadline(limit)
         .status(StatusRequest.getDefaultInstance());

@@ -1,6 +1,8 @@
 package sys.storage.harness.testbed.laboratory;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
@@ -20,7 +22,6 @@ import sys.storage.raft.etcd.api.AuthUserGrantRoleRequest;
 import sys.storage.raft.etcd.api.AuthenticateRequest;
 import sys.storage.raft.etcd.api.KVGrpc;
 import sys.storage.raft.etcd.api.Permission;
-import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.RangeRequest;
 
 /** What a production cluster sees besides plain requests: TLS, logins, the gateway and probes. */
@@ -31,7 +32,7 @@ final class SecuredTraffic {
   private static final String PASSWORD = "training";
   private static final ByteString KEY = ByteString.copyFromUtf8("training/");
   private static final ByteString END = ByteString.copyFromUtf8("training0");
-  private static final int ROUNDS = 20;
+
   private static final long LIMIT_SECONDS = 30;
 
   private SecuredTraffic() {}
@@ -79,14 +80,10 @@ final class SecuredTraffic {
     var headers = new Metadata();
     headers.put(Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), token);
     headers.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
-    var kv =
-        KVGrpc.newBlockingStub(member)
-            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-            .withDeadlineAfter(LIMIT_SECONDS, TimeUnit.SECONDS);
-    for (int round = 0; round < ROUNDS; round++) {
-      kv.put(PutRequest.newBuilder().setKey(KEY).setValue(END).build());
-      kv.range(RangeRequest.newBuilder().setKey(KEY).build());
-    }
+    Channel user =
+        ClientInterceptors.intercept(member, MetadataUtils.newAttachHeadersInterceptor(headers));
+    EtcdTraffic.send(user);
+    var kv = KVGrpc.newBlockingStub(user).withDeadlineAfter(LIMIT_SECONDS, TimeUnit.SECONDS);
     // A current API server lists in parts, and counts its objects by their keys.
     RangeRequest list = RangeRequest.newBuilder().setKey(KEY).setRangeEnd(END).build();
     kv.rangeStream(list).forEachRemaining(_ -> {});

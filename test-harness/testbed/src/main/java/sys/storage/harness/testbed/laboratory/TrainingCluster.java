@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import sys.storage.raft.client.Consistency;
+import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.kv.Condition;
 import sys.storage.raft.client.kv.KvClient;
@@ -24,8 +25,13 @@ import sys.storage.raft.client.tls.TlsMode;
 /** A cluster that runs a typical workload for a few seconds, so that one JVM can record it. */
 final class TrainingCluster implements AutoCloseable {
 
-  /** One leader and one follower run all the code that a larger cluster runs. */
-  private static final int MEMBERS = 2;
+  /**
+   * The founder reaches the second member in plain text, and the third with TLS. The JVM would
+   * discard its compiled code on meeting a kind of connection that the profiles lack.
+   */
+  private static final int MEMBERS = 3;
+
+  private static final int PLAIN_MEMBER = 2;
 
   private static final int CLIENTS = 8;
 
@@ -62,21 +68,30 @@ final class TrainingCluster implements AutoCloseable {
    */
   BackgroundProcess start(Map<String, String> environment, Map<String, String> others)
       throws IOException {
-    var founder = new HashMap<>(environment);
     certificate = Optional.of(LoopbackCertificate.write(files, TlsMode.BOTH));
-    founder.put("RAFT_TLS_DIR", certificate.get().directory().toString());
-    nodes = members.start(number -> number == 1 ? founder : others, MEMBERS);
+    nodes =
+        members.start(
+            number -> number == PLAIN_MEMBER ? others : withTls(number == 1 ? environment : others),
+            MEMBERS);
     return nodes.getFirst().process();
+  }
+
+  private Map<String, String> withTls(Map<String, String> environment) {
+    var all = new HashMap<>(environment);
+    all.put("RAFT_TLS_DIR", files.toString());
+    return all;
   }
 
   /** Writes and reads with several clients, then transfers leadership and repeats the load. */
   void exercise() throws IOException {
     loadByStream();
-    loadFounder();
+    EtcdTraffic.send(nodes.getFirst().etcd());
+    HttpTraffic.send(nodes.getFirst().api());
     loadOverTls();
     if (nodes.size() > 1) {
-      // The follower forwards these requests to the founder.
-      EtcdTraffic.sendSequentially(nodes.getLast().etcd());
+      // The followers forward these requests to the founder.
+      nodes.stream().skip(1).map(LocalMembers.Node::etcd).forEach(EtcdTraffic::sendSequentially);
+      Member next = ClusterFormation.done(nodes.getLast().admin().status(false)).member();
       // On a busy machine, an election may have made the founder a follower already. The founder
       // then refuses the transfer, and the cache is still good.
       var _ =
@@ -85,8 +100,8 @@ final class TrainingCluster implements AutoCloseable {
               .admin()
               .transferLeader(
                   new AdminRequest.TransferLeader(
-                      LocalMembers.CLUSTER, ClusterFormation.EPOCH, Optional.empty()));
-      loadFounder();
+                      LocalMembers.CLUSTER, ClusterFormation.EPOCH, Optional.of(next)));
+      HttpTraffic.send(nodes.getFirst().api());
     }
     SecuredTraffic.send(
         overTls(nodes.getFirst().api()),
@@ -112,11 +127,6 @@ final class TrainingCluster implements AutoCloseable {
       write(kv, "key-tls", WRITES_OVER_TLS);
     }
     EtcdTraffic.reconnect(nodes.getFirst().etcd(), certificate);
-  }
-
-  private void loadFounder() {
-    EtcdTraffic.send(nodes.getFirst().etcd());
-    HttpTraffic.send(nodes.getFirst().api());
   }
 
   private void loadByStream() {
