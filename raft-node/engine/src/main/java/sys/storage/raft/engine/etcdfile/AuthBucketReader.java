@@ -55,7 +55,7 @@ final class AuthBucketReader {
     var tokenKey = new byte[enabled ? TOKEN_KEY_BYTES : 0];
     new SecureRandom().nextBytes(tokenKey);
     var accounts = new Accounts(enabled, revision, ByteString.copyFrom(tokenKey), users, roles);
-    int bytes = accounts.encode().length;
+    long bytes = accounts.digest().bytes();
     if (bytes > Accounts.MAX_BYTES) {
       throw new DataTooLarge(
           "the %d users and %d roles in the etcd snapshot take %d bytes, but this store allows %d in total: delete some in etcd"

@@ -50,7 +50,7 @@ public final class AccountChanges {
     var changes = new AccountChanges(before);
     return switch (request) {
       case AuthEnableRequest enabling -> changes.enable(enabling);
-      case AuthDisableRequest _ -> before.enabled() ? changes.result(false) : before;
+      case AuthDisableRequest _ -> before.enabled() ? changes.disable() : before;
       case AuthUserAddRequest user -> changes.add(user);
       case AuthUserDeleteRequest user -> changes.delete(user);
       case AuthUserChangePasswordRequest password -> changes.change(password);
@@ -65,15 +65,11 @@ public final class AccountChanges {
   }
 
   private Accounts result() throws EtcdFailure {
-    Accounts result = result(before.enabled());
-    if (result.encode().length > Accounts.MAX_BYTES) {
-      throw new EtcdFailure(Reason.TOO_MANY_ACCOUNTS);
-    }
-    return result;
+    return before.next(users, roles);
   }
 
-  private Accounts result(boolean enabled) {
-    return new Accounts(enabled, before.revision() + 1, before.tokenKey(), users, roles);
+  private Accounts disable() {
+    return new Accounts(false, before.revision() + 1, before.tokenKey(), users, roles);
   }
 
   /** Requires a root user with the root role, as only an administrator can disable auth again. */

@@ -1,22 +1,13 @@
 package sys.storage.raft.engine.state.auth;
 
 import com.google.protobuf.ByteString;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import sys.storage.raft.engine.resources.fairness.Holder;
 import sys.storage.raft.engine.state.command.Caller;
+import sys.storage.raft.engine.state.command.EtcdFailure;
 import sys.storage.raft.etcd.api.Permission;
 
 /**
@@ -34,7 +25,8 @@ public record Accounts(
     long revision,
     ByteString tokenKey,
     SortedMap<String, User> users,
-    SortedMap<String, List<Permission>> roles) {
+    SortedMap<String, List<Permission>> roles,
+    AccountsDigest digest) {
 
   /**
    * The name of the administrator role, and also of the user that must exist before authentication
@@ -43,8 +35,8 @@ public record Accounts(
   public static final String ROOT = "root";
 
   /**
-   * The size limit for the result of {@link #encode}. The accounts are held entirely in memory, and
-   * are written to each snapshot in one piece.
+   * The size limit for the result of {@link AccountsCodec#encode}. The accounts are held entirely
+   * in memory, and are written to each snapshot in one piece.
    */
   public static final int MAX_BYTES = 8 << 20;
 
@@ -52,14 +44,36 @@ public record Accounts(
       new Accounts(
           false, 1, ByteString.EMPTY, Collections.emptySortedMap(), Collections.emptySortedMap());
 
-  /** The bits of a user's first byte. No user has an owner below feature level 13. */
-  private static final int HAS_PASSWORD = 1;
-
-  private static final int HAS_OWNER = 2;
-
   public Accounts {
     users = Collections.unmodifiableSortedMap(users);
     roles = Collections.unmodifiableSortedMap(roles);
+  }
+
+  public Accounts(
+      boolean enabled,
+      long revision,
+      ByteString tokenKey,
+      SortedMap<String, User> users,
+      SortedMap<String, List<Permission>> roles) {
+    this(
+        enabled,
+        revision,
+        tokenKey,
+        users,
+        roles,
+        AccountsDigest.NOTHING.after(
+            AccountsCodec.head(enabled, revision, tokenKey), users, roles));
+  }
+
+  /** Returns the next revision of the accounts, which takes over the maps. */
+  Accounts next(SortedMap<String, User> newUsers, SortedMap<String, List<Permission>> newRoles)
+      throws EtcdFailure {
+    AccountsDigest changed =
+        digest.after(AccountsCodec.head(enabled, revision + 1, tokenKey), newUsers, newRoles);
+    if (changed.bytes() > MAX_BYTES) {
+      throw new EtcdFailure(EtcdFailure.Reason.TOO_MANY_ACCOUNTS);
+    }
+    return new Accounts(enabled, revision + 1, tokenKey, newUsers, newRoles, changed);
   }
 
   /**
@@ -101,111 +115,5 @@ public record Accounts(
   /** Returns a user's password hash, or empty if the user is unknown or has no password. */
   public Optional<String> passwordHash(String user) {
     return Optional.ofNullable(users.get(user)).flatMap(User::passwordHash);
-  }
-
-  /** Encodes the accounts for a snapshot. Equal accounts produce equal bytes. */
-  public byte[] encode() {
-    var bytes = new ByteArrayOutputStream();
-    try (var out = new DataOutputStream(bytes)) {
-      out.writeBoolean(enabled);
-      out.writeLong(revision);
-      write(tokenKey.toByteArray(), out);
-      out.writeInt(users.size());
-      for (Map.Entry<String, User> user : users.entrySet()) {
-        write(user.getKey(), out);
-        write(user.getValue(), out);
-      }
-      out.writeInt(roles.size());
-      for (Map.Entry<String, List<Permission>> role : roles.entrySet()) {
-        write(role.getKey(), out);
-        out.writeInt(role.getValue().size());
-        for (Permission permission : role.getValue()) {
-          write(permission.toByteArray(), out);
-        }
-      }
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-    return bytes.toByteArray();
-  }
-
-  private static void write(User user, DataOutputStream out) throws IOException {
-    out.writeByte(
-        (user.passwordHash().isPresent() ? HAS_PASSWORD : 0)
-            | (user.owner().isEmpty() ? 0 : HAS_OWNER));
-    if (!user.owner().isEmpty()) {
-      write(user.owner(), out);
-    }
-    if (user.passwordHash().isPresent()) {
-      write(user.passwordHash().get(), out);
-    }
-    out.writeLong(user.since());
-    out.writeInt(user.roles().size());
-    for (String role : user.roles()) {
-      write(role, out);
-    }
-  }
-
-  private static void write(String text, DataOutputStream out) throws IOException {
-    write(ByteString.copyFromUtf8(text).toByteArray(), out);
-  }
-
-  private static void write(byte[] bytes, DataOutputStream out) throws IOException {
-    out.writeInt(bytes.length);
-    out.write(bytes);
-  }
-
-  /**
-   * Reads what {@link #encode} wrote.
-   *
-   * @throws IOException if the data is malformed
-   */
-  public static Accounts decode(DataInputStream in) throws IOException {
-    boolean enabled = in.readBoolean();
-    long revision = in.readLong();
-    ByteString tokenKey = ByteString.copyFrom(readBytes(in));
-    SortedMap<String, User> users = new TreeMap<>();
-    for (int left = in.readInt(); left > 0; left--) {
-      users.put(readText(in), readUser(in));
-    }
-    SortedMap<String, List<Permission>> roles = new TreeMap<>();
-    for (int left = in.readInt(); left > 0; left--) {
-      String name = readText(in);
-      List<Permission> permissions = new ArrayList<>();
-      for (int more = in.readInt(); more > 0; more--) {
-        permissions.add(Permission.parseFrom(readBytes(in)));
-      }
-      roles.put(name, List.copyOf(permissions));
-    }
-    return new Accounts(enabled, revision, tokenKey, users, roles);
-  }
-
-  private static User readUser(DataInputStream in) throws IOException {
-    int parts = in.readUnsignedByte();
-    String owner = (parts & HAS_OWNER) != 0 ? readText(in) : "";
-    Optional<String> hash =
-        (parts & HAS_PASSWORD) != 0 ? Optional.of(readText(in)) : Optional.empty();
-    long since = in.readLong();
-    SortedSet<String> roles = new TreeSet<>();
-    for (int left = in.readInt(); left > 0; left--) {
-      roles.add(readText(in));
-    }
-    return new User(hash, roles, since, owner);
-  }
-
-  private static String readText(DataInputStream in) throws IOException {
-    return ByteString.copyFrom(readBytes(in)).toStringUtf8();
-  }
-
-  private static byte[] readBytes(DataInputStream in) throws IOException {
-    int length = in.readInt();
-    if (length < 0 || length > MAX_BYTES) {
-      throw new IOException(
-          "a length of %d in the stored users and roles is outside 0..%d"
-              .formatted(length, MAX_BYTES));
-    }
-    byte[] bytes = new byte[length];
-    in.readFully(bytes);
-    return bytes;
   }
 }

@@ -2,7 +2,6 @@ package sys.storage.raft.engine.state.auth;
 
 import com.google.common.base.Suppliers;
 import com.google.protobuf.ByteString;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +60,7 @@ public final class PermissionChecker {
   }
 
   public PermissionChecker(Accounts accounts) {
-    this(accounts, accounts.equals(Accounts.NONE) ? 0 : Arrays.hashCode(accounts.encode()), false);
+    this(accounts, accounts.equals(Accounts.NONE) ? 0 : accounts.digest().hashCode(), false);
   }
 
   private PermissionChecker(Accounts accounts, int hash, boolean authRequired) {

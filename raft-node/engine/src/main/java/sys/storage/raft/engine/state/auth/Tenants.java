@@ -121,12 +121,7 @@ public record Tenants(Accounts accounts, List<Quota> quotas) {
       throws EtcdFailure {
     Accounts next = accounts;
     if (!users.equals(accounts.users()) || !roles.equals(accounts.roles())) {
-      next =
-          new Accounts(
-              accounts.enabled(), accounts.revision() + 1, accounts.tokenKey(), users, roles);
-      if (next.encode().length > Accounts.MAX_BYTES) {
-        throw new EtcdFailure(EtcdFailure.Reason.TOO_MANY_ACCOUNTS);
-      }
+      next = accounts.next(users, roles);
     }
     return new Tenants(next, List.copyOf(changed.values()));
   }

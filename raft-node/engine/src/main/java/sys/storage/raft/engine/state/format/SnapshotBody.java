@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.engine.resources.fairness.Holder;
 import sys.storage.raft.engine.state.auth.Accounts;
+import sys.storage.raft.engine.state.auth.AccountsCodec;
 import sys.storage.raft.engine.state.auth.PermissionChecker;
 import sys.storage.raft.engine.state.command.Key;
 import sys.storage.raft.engine.state.command.KeyValue;
@@ -212,7 +213,7 @@ public final class SnapshotBody {
     public void accounts(Accounts accounts) throws IOException {
       if (!accounts.equals(Accounts.NONE)) {
         out.writeByte(ACCOUNTS);
-        out.write(accounts.encode());
+        out.write(AccountsCodec.encode(accounts));
       }
     }
 
@@ -414,7 +415,7 @@ public final class SnapshotBody {
   public static void scan(Head head, DataInputStream in, Visitor visitor) throws IOException {
     for (int kind = in.readUnsignedByte(); kind != END; kind = in.readUnsignedByte()) {
       switch (kind) {
-        case ACCOUNTS -> visitor.accounts(Accounts.decode(in));
+        case ACCOUNTS -> visitor.accounts(AccountsCodec.decode(in));
         case QUOTA -> visitor.quota(Quota.readFrom(in));
         case LEASE, HELD_LEASE -> visitor.lease(in.readLong(), readLease(kind, in).seconds());
         case SILENCE -> new LeaseSilence().readFrom(in);
@@ -486,7 +487,7 @@ public final class SnapshotBody {
     KeyRecordStore read(DataInputStream in) throws IOException {
       int kind = in.readUnsignedByte();
       if (kind == ACCOUNTS) {
-        accounts = Accounts.decode(in);
+        accounts = AccountsCodec.decode(in);
         kind = in.readUnsignedByte();
       }
       for (; kind == QUOTA; kind = in.readUnsignedByte()) {
