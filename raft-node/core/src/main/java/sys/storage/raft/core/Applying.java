@@ -14,6 +14,9 @@ import sys.storage.raft.core.log.SnapshotMetadata;
  */
 final class Applying {
 
+  /** More entries from the disk would outlive the young generation, and make the heap grow. */
+  private static final long REPLAY_BYTES = 1 << 20;
+
   private final Node node;
   private final ArrayDeque<Handed> outstanding = new ArrayDeque<>();
   private long outstandingBytes;
@@ -60,7 +63,10 @@ final class Applying {
 
   void handOut() {
     long ready = Math.min(node.commit(), node.durability.durableIndex());
-    long room = node.options.maxApplyBytes() - outstandingBytes;
+    long most = node.options.maxApplyBytes();
+    long room =
+        (node.log.isInMemory(handedOut + 1) ? most : Math.min(most, REPLAY_BYTES))
+            - outstandingBytes;
     while (handedOut < ready && room > 0) {
       List<Entry> entries = node.log.entries(handedOut + 1, ready, room);
       long bytes = 0;

@@ -8,9 +8,9 @@ import static sys.storage.raft.core.driver.CoreDriver.C;
 import static sys.storage.raft.core.driver.CoreDriver.command;
 import static sys.storage.raft.core.driver.CoreDriver.sent;
 
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.core.driver.CoreDriver;
+import sys.storage.raft.core.driver.UnsafeModes;
 import sys.storage.raft.core.message.Message;
 import sys.storage.raft.core.message.Message.AppendResponse;
 
@@ -93,12 +93,9 @@ class DurabilityTest {
     core.restart();
     assertThat(core.status().commitIndex()).isEqualTo(2);
     assertThat(core.status().appliedIndex()).isZero();
-    assertThat(core.firstEffects().apply())
-        .singleElement()
-        .isInstanceOfSatisfying(
-            Effects.ToApply.Entries.class,
-            work ->
-                assertThat(work.entries()).extracting(e -> e.index()).isEqualTo(List.of(1L, 2L)));
+    assertThat(UnsafeModes.applied(core.firstEffects()))
+        .extracting(e -> e.index())
+        .containsExactly(1L, 2L);
   }
 
   @Test

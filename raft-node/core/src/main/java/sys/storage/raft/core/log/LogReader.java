@@ -16,4 +16,12 @@ public interface LogReader {
    * @throws IllegalArgumentException when an index lies outside the log
    */
   List<Entry> read(long from, long to, long maxBytes);
+
+  /**
+   * Returns the first index after this one at which a term may begin or a configuration may lie.
+   * The core need not read the entries in between when it starts.
+   */
+  default long nextLandmark(long index) {
+    return index + 1;
+  }
 }

@@ -59,11 +59,14 @@ public final class RaftLog {
     this.snapshotLogTimeMillis = snapshot.logTimeMillis();
     this.window = new EntryWindow(firstIndex);
     this.configurations = new ConfigurationHistory(LoggedConfiguration.of(snapshot));
-    for (long next = firstIndex; next <= lastIndex; next = this.lastIndex + 1) {
-      for (Entry entry : reader.read(next, lastIndex, SCAN_BYTES)) {
-        append(entry);
-      }
-      release(Math.min(commit, this.lastIndex));
+    long committed = Math.min(commit, lastIndex);
+    while (this.lastIndex + 1 < committed) {
+      append(reader.read(this.lastIndex + 1, this.lastIndex + 1, 1).getFirst());
+      this.lastIndex = Math.min(reader.nextLandmark(this.lastIndex), committed) - 1;
+      window.reset(this.lastIndex + 1);
+    }
+    while (this.lastIndex < lastIndex) {
+      reader.read(this.lastIndex + 1, lastIndex, SCAN_BYTES).forEach(this::append);
     }
     if (!matches(snapshot.index(), snapshot.term())) {
       throw new IllegalArgumentException(
@@ -181,9 +184,13 @@ public final class RaftLog {
 
   /** Entries {@code from..to}, cut short at {@code maxBytes} but at least one. */
   public List<Entry> entries(long from, long to, long maxBytes) {
-    return from >= window.first()
+    return isInMemory(from)
         ? window.slice(from, to, maxBytes)
         : reader.read(from, Math.min(to, window.first() - 1), maxBytes);
+  }
+
+  public boolean isInMemory(long index) {
+    return index >= window.first();
   }
 
   /** Log time of the last entry, or of the snapshot if the log is empty. */

@@ -18,6 +18,9 @@ final class SnapshotPolicy {
   /** The share of the data that must be written or deleted between two snapshots. */
   private static final double CHANGED_SHARE = 0.5;
 
+  /** The share of the data that may be new. It loads three times as fast from a snapshot. */
+  private static final double NEW_SHARE = 1.0 / 3;
+
   /** Bounds the replay of cheap entries, and the heap that the log's index takes. */
   private static final double MAX_ENTRIES = 2_000_000;
 
@@ -38,6 +41,7 @@ final class SnapshotPolicy {
    *
    * @param memoryBytes includes the retained history. While that grows, an overwrite adds data, and
    *     a snapshot would be no smaller than the log that it replaces
+   * @param neededBytes the memory without the retained history
    * @param logBytes the size of the applied entries after the newest snapshot
    * @param replayNanos see {@link ReplayClock#nanos}
    * @param volumeRatio see {@link DiskSpaceMonitor#logRatio}
@@ -47,6 +51,7 @@ final class SnapshotPolicy {
       long snapshotBytes,
       long appliedIndex,
       long memoryBytes,
+      long neededBytes,
       long logBytes,
       long replayNanos,
       double volumeRatio) {
@@ -76,6 +81,7 @@ final class SnapshotPolicy {
   private long cycleIndex = -1;
   private long savedReplayNanos;
   private long peakMemoryBytes;
+  private long savedNeededBytes;
   private double limitShare = 1;
 
   /**
@@ -108,11 +114,12 @@ final class SnapshotPolicy {
     cycleIndex = snapshotIndex;
     savedReplayNanos = captured.replayNanos;
     peakMemoryBytes = captured.memoryBytes;
+    savedNeededBytes = captured.neededBytes;
     limitShare = random.nextDouble(EARLIEST, 1);
   }
 
   /**
-   * Log that has only added data does not count, because a snapshot would hold the same bytes
+   * Log that has only added history does not count, because a snapshot would hold the same bytes
    * again. Deletions add little to the log, but a restart would load all the data that they
    * removed.
    */
@@ -120,7 +127,8 @@ final class SnapshotPolicy {
     double written = (double) (now.logBytes - now.addedBytes()) / now.dataBytes();
     double deleted =
         (double) (peakMemoryBytes - now.memoryBytes) / Math.max(peakMemoryBytes, SMALL_STORE_BYTES);
-    return Math.max(written, deleted) / CHANGED_SHARE;
+    double grown = (double) (now.neededBytes - savedNeededBytes) / now.dataBytes();
+    return Math.max(Math.max(written, deleted) / CHANGED_SHARE, grown / NEW_SHARE);
   }
 
   /** Added data extends the time limit, because a restart would also load it from a snapshot. */

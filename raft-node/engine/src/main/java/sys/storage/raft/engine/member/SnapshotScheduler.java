@@ -207,6 +207,7 @@ final class SnapshotScheduler implements Work {
         newest.sizeBytes(),
         applied,
         state.memoryBytesWithRetained(),
+        state.memoryBytes(),
         logBytes,
         replay.nanos(),
         volume.logRatio());

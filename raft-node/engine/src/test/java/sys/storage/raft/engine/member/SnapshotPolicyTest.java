@@ -26,11 +26,11 @@ class SnapshotPolicyTest {
   }
 
   private static Sample written(long dataBytes, long logBytes) {
-    return new Sample(1, dataBytes, 2, dataBytes, logBytes, 0, 0);
+    return new Sample(1, dataBytes, 2, dataBytes, dataBytes, logBytes, 0, 0);
   }
 
   private static Sample executed(long snapshotIndex, long entries, long nanos) {
-    return new Sample(snapshotIndex, LARGE, snapshotIndex + entries, LARGE, MIB, nanos, 0);
+    return new Sample(snapshotIndex, LARGE, snapshotIndex + entries, LARGE, LARGE, MIB, nanos, 0);
   }
 
   @Test
@@ -50,22 +50,33 @@ class SnapshotPolicyTest {
   }
 
   @Test
-  void logThatHasOnlyAddedDataDoesNotCount() {
-    assertThat(policy.dueRatio(new Sample(1, MIB, 2, LARGE, LARGE, 0, 0), LONG_AGO))
+  void aThirdOfNewDataCausesASnapshot() {
+    assertThat(policy.dueRatio(grownBy(LARGE / 3), LONG_AGO)).isLessThan(1);
+    assertThat(policy.dueRatio(grownBy(LARGE * 51 / 100), LONG_AGO)).isGreaterThan(1);
+  }
+
+  private static Sample grownBy(long bytes) {
+    return new Sample(1, LARGE, 2, LARGE + bytes, LARGE + bytes, bytes, 0, 0);
+  }
+
+  @Test
+  void logThatHasOnlyAddedHistoryDoesNotCount() {
+    assertThat(policy.dueRatio(new Sample(1, MIB, 2, LARGE, LARGE, LARGE, 0, 0), LONG_AGO))
         .isLessThan(0.01);
-    assertThat(policy.dueRatio(new Sample(1, MIB, 2, LARGE, LARGE * 3 / 2, 0, 0), LONG_AGO))
+    assertThat(policy.dueRatio(new Sample(1, MIB, 2, LARGE, LARGE, LARGE * 3 / 2, 0, 0), LONG_AGO))
         .isGreaterThan(1);
   }
 
   @Test
   void deletingHalfOfTheDataCausesASnapshot() {
-    assertThat(policy.dueRatio(new Sample(1, LARGE, 2, LARGE / 2, 512, 0, 0), LONG_AGO))
+    assertThat(policy.dueRatio(new Sample(1, LARGE, 2, LARGE / 2, LARGE / 2, 512, 0, 0), LONG_AGO))
         .isGreaterThan(1);
   }
 
   @Test
   void aVolumeThatNeedsRoomCausesASnapshot() {
-    assertThat(policy.dueRatio(new Sample(1, LARGE, 2, LARGE, MIB, 0, 1), 0)).isGreaterThan(1);
+    assertThat(policy.dueRatio(new Sample(1, LARGE, 2, LARGE, LARGE, MIB, 0, 1), 0))
+        .isGreaterThan(1);
   }
 
   @Test
@@ -77,8 +88,9 @@ class SnapshotPolicyTest {
 
   @Test
   void addedDataExtendsTheTimeLimitOfAReplay() {
-    assertThat(policy.dueRatio(new Sample(1, 0, 2, LARGE, LARGE, 30 * SECOND, 0), 0)).isLessThan(1);
-    assertThat(policy.dueRatio(new Sample(1, 0, 2, LARGE, LARGE, 40 * SECOND, 0), 0))
+    assertThat(policy.dueRatio(new Sample(1, 0, 2, LARGE, LARGE, LARGE, 30 * SECOND, 0), 0))
+        .isLessThan(1);
+    assertThat(policy.dueRatio(new Sample(1, 0, 2, LARGE, LARGE, LARGE, 40 * SECOND, 0), 0))
         .isGreaterThan(1);
   }
 

@@ -334,6 +334,16 @@ public final class DurableLog implements LogReader, Closeable {
   }
 
   @Override
+  public long nextLandmark(long index) {
+    lock.readLock().lock();
+    try {
+      return contents.nextLandmark(index);
+    } finally {
+      lock.readLock().unlock();
+    }
+  }
+
+  @Override
   public List<Entry> read(long from, long to, long maxBytes) {
     lock.readLock().lock();
     try {

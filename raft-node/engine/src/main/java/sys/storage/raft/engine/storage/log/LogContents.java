@@ -1,9 +1,13 @@
 package sys.storage.raft.engine.storage.log;
 
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeSet;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.HardState;
+import sys.storage.raft.core.log.LogReader;
 
 /**
  * The state of the log after all frames so far. Both writing and recovery build it with {@link
@@ -12,6 +16,13 @@ import sys.storage.raft.core.log.HardState;
 final class LogContents {
 
   private final FrameIndex frames = new FrameIndex();
+
+  /** See {@link LogReader#nextLandmark}. An index that is here in vain does no harm. */
+  private final NavigableSet<Long> landmarks = new TreeSet<>();
+
+  /** The term of the last entry, or 0 if that is not known. */
+  private long lastTerm;
+
   private long firstIndex;
   private long lastIndex;
   private HardState hardState = HardState.INITIAL;
@@ -44,18 +55,26 @@ final class LogContents {
   void apply(LogChange change, FrameIndex.Location location) {
     if (change.resetTo().isPresent()) {
       frames.clear();
+      lastTerm = 0;
       lastIndex = change.resetTo().getAsLong();
       firstIndex = lastIndex + 1;
     }
     if (change.truncateFrom().isPresent() && change.truncateFrom().getAsLong() <= lastIndex) {
       long from = change.truncateFrom().getAsLong();
       frames.truncateFrom(from);
+      lastTerm = 0;
       lastIndex = from - 1;
       firstIndex = Math.min(firstIndex, from);
     }
     if (!change.entries().isEmpty()) {
       frames.add(change.entries().getFirst().index(), location);
       lastIndex = change.entries().getLast().index();
+    }
+    for (Entry entry : change.entries()) {
+      if (entry.term() != lastTerm || entry.kind() == Entry.Kind.CONFIGURATION) {
+        landmarks.add(entry.index());
+        lastTerm = entry.term();
+      }
     }
     hardState = change.hardState().orElse(hardState);
     if (change.removed().isPresent()) {
@@ -67,6 +86,11 @@ final class LogContents {
   void dropBefore(int generation) {
     frames.dropBefore(generation);
     firstIndex = frames.isEmpty() ? lastIndex + 1 : frames.firstEntry();
+    landmarks.headSet(firstIndex).clear();
+  }
+
+  long nextLandmark(long index) {
+    return Objects.requireNonNullElse(landmarks.higher(index), Long.MAX_VALUE);
   }
 
   /**

@@ -446,4 +446,19 @@ final class DurableLogTest {
     assertThat(readAll(log)).hasSize(100);
     assertThat(reads).hasValueLessThan(10);
   }
+
+  @Test
+  void landmarksAreWhereTermsBeginAlsoAfterAnOverwrite() throws IOException {
+    DurableLog log = LogDriver.create(disk);
+    log.write(List.of(append(entries(1, 1, 5, 10))));
+    log.write(List.of(append(entries(6, 2, 5, 10))));
+    log.write(List.of(replaceFrom(4, entries(4, 2, 5, 10))));
+    log.write(List.of(append(entries(9, 3, 5, 10))));
+
+    for (DurableLog same : List.of(log, LogDriver.open(disk.crash(NOTHING_UNSYNCED)))) {
+      assertThat(same.nextLandmark(1)).isEqualTo(4);
+      assertThat(same.nextLandmark(6)).isEqualTo(9);
+      assertThat(same.nextLandmark(9)).isEqualTo(Long.MAX_VALUE);
+    }
+  }
 }
