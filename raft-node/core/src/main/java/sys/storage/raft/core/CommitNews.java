@@ -7,15 +7,21 @@ package sys.storage.raft.core;
 final class CommitNews {
 
   /** How long the index waits for an append. It does not depend on the election timeout. */
-  private static final long WAIT_NANOS = 1_000_000;
+  private static final long WAIT_NANOS = 3_000_000;
 
-  /** After a wait in vain, so many messages go out at once before the leader waits again. */
-  private static final int UNDELAYED = 64;
+  /**
+   * After a wait in vain, so many messages go out at once before the leader waits again. The number
+   * doubles with each such wait, because the clients then seem to wait for the news themselves.
+   */
+  private static final int FIRST_UNDELAYED = 4;
+
+  private static final int MOST_UNDELAYED = 256;
 
   private final Node node;
   private final Replication replication;
   private long dueNanos = Long.MAX_VALUE;
   private int undelayed;
+  private int nextUndelayed = FIRST_UNDELAYED;
 
   CommitNews(Node node, Replication replication) {
     this.node = node;
@@ -30,12 +36,18 @@ final class CommitNews {
   void endTurn() {
     boolean quiet = node.commit() == node.log.lastIndex();
     if (!replication.hasNews()) {
+      if (dueNanos != Long.MAX_VALUE && !quiet) {
+        nextUndelayed = FIRST_UNDELAYED; // An append has carried the index.
+      }
       dueNanos = Long.MAX_VALUE;
     } else if (quiet && undelayed > 0) {
       undelayed--;
       send();
     } else if (node.now() >= dueNanos) {
-      undelayed = quiet ? UNDELAYED : 0;
+      if (quiet) {
+        undelayed = nextUndelayed;
+        nextUndelayed = Math.min(2 * nextUndelayed, MOST_UNDELAYED);
+      }
       send();
     } else {
       dueNanos = Math.min(dueNanos, node.now() + WAIT_NANOS);

@@ -77,7 +77,12 @@ public sealed interface Event {
    * A linearizable read (ReadIndex), or one under the leader's lease. Answered by {@link
    * Reply.ReadReady} or {@link Reply.Refused}.
    */
-  record Read(long requestId, boolean lease) implements Event {}
+  record Read(long requestId, boolean lease, Optional<Witness> witness) implements Event {
+
+    public Read(long requestId, boolean lease) {
+      this(requestId, lease, Optional.empty());
+    }
+  }
 
   /**
    * An operator's step. Answered by {@link Reply.MembershipDone} when the entry is committed, or by

@@ -118,7 +118,7 @@ final class Leader implements RoleState {
 
   void read(Event.Read read) {
     boolean lease = read.lease() && transfer.target().isEmpty();
-    reads.onRead(read.requestId(), lease, leads());
+    reads.onRead(read.requestId(), lease, read.witness(), leads());
   }
 
   void changeMembership(Event.ChangeMembership request) {

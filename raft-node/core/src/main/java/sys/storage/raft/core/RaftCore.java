@@ -166,6 +166,10 @@ public final class RaftCore {
     node.turn.refuse(requestId, new Refusal.NotLeader(node.leader()));
   }
 
+  public long term() {
+    return node.term();
+  }
+
   /**
    * How long the caller may wait before the next step if no event arrives: until the next timeout,
    * and at most {@link CoreOptions#longestRestNanos}.

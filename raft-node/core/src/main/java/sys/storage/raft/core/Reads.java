@@ -33,12 +33,19 @@ final class Reads {
    * @param leads whether an entry of this term is committed; before that this node does not know
    *     what is committed (section 6.4, step 1)
    */
-  void onRead(long requestId, boolean lease, boolean leads) {
+  void onRead(long requestId, boolean lease, Optional<Witness> witness, boolean leads) {
     if (lease && leads && isLeaseValid()) {
       node.turn.reply(new Reply.ReadReady(requestId, node.commit()));
+    } else if (leads && witness.isPresent() && confirms(witness.get())) {
+      node.turn.reply(new Reply.ReadReady(requestId, node.commit()));
+      replication.tellCommit(witness.get().member());
     } else {
       waiting.add(requestId);
     }
+  }
+
+  private boolean confirms(Witness witness) {
+    return witness.term() == node.term() && replication.isQuorumWith(witness.member());
   }
 
   boolean isWaiting() {

@@ -176,8 +176,23 @@ final class Replication {
       sendHeartbeat(peer, readRound);
       peer.sentRound = readRound;
       peer.sentRoundNanos = node.now();
-      peer.unheardCommit = peer.progress.match() < node.commit() ? node.commit() : 0;
+      noteUnheardCommit(peer);
     }
+  }
+
+  private void noteUnheardCommit(Peer peer) {
+    peer.unheardCommit = peer.progress.match() < node.commit() ? node.commit() : 0;
+  }
+
+  /** Sends the commit index as soon as the member holds that entry, because a read waits there. */
+  void tellCommit(MemberId member) {
+    peer(member)
+        .ifPresent(peer -> {
+          if (lacksCommit(peer)) {
+            sendHeartbeat(peer, NO_ROUND);
+          }
+          noteUnheardCommit(peer);
+        });
   }
 
   /**
@@ -302,6 +317,12 @@ final class Replication {
   /** Whether the active peers are a quorum without this node. */
   boolean areOthersAQuorum() {
     return quorum.committedIndex(member -> peer(member).filter(this::isActive).isPresent() ? 1 : 0)
+        == 1;
+  }
+
+  /** Whether this node and one other member are a quorum. */
+  boolean isQuorumWith(MemberId other) {
+    return quorum.committedIndex(member -> member.equals(node.self) || member.equals(other) ? 1 : 0)
         == 1;
   }
 

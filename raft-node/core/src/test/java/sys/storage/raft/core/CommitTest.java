@@ -83,13 +83,13 @@ class CommitTest {
 
     core.propose(8);
     core.receive(core.accepted(B, 3), core.accepted(C, 3));
-    assertThat(commitsTold(core.elapse(1))).containsExactly(3L, 3L);
+    assertThat(commitsTold(core.elapse(3))).containsExactly(3L, 3L);
 
     core.propose(8);
     assertThat(commitsTold(core.receive(core.accepted(B, 4), core.accepted(C, 4))))
         .as("at once, because the last wait for an append was in vain")
         .containsExactly(4L, 4L);
-    assertThat(commitsTold(core.elapse(1))).as("nothing is new").isEmpty();
+    assertThat(commitsTold(core.elapse(3))).as("nothing is new").isEmpty();
   }
 
   @Test

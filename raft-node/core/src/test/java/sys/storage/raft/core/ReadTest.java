@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.raft.core.driver.CoreDriver.A;
 import static sys.storage.raft.core.driver.CoreDriver.B;
 import static sys.storage.raft.core.driver.CoreDriver.C;
+import static sys.storage.raft.core.driver.CoreDriver.D;
 import static sys.storage.raft.core.driver.CoreDriver.sent;
 
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.driver.CoreDriver;
 import sys.storage.raft.core.message.Message;
 
@@ -58,6 +60,39 @@ class ReadTest {
         .containsExactly(new Reply.ReadReady(1, 2));
     assertThat(core.receive(core.heartbeatResponse(B, second)).replies())
         .containsExactly(new Reply.ReadReady(2, 2));
+  }
+
+  private static Event readFor(MemberId follower, long term) {
+    return new Event.Read(1, false, Optional.of(new Witness(follower, term)));
+  }
+
+  @Test
+  void aFollowerThatAsksInTheLeadersTermCompletesTheQuorumAndIsToldOfTheCommit() {
+    core.receive(core.accepted(B, 2));
+    Effects effects = core.step(readFor(B, core.status().term()));
+    assertThat(effects.replies()).containsExactly(new Reply.ReadReady(1, 2));
+    assertThat(sent(effects, Message.Heartbeat.class, B))
+        .singleElement()
+        .returns(2L, Message.Heartbeat::commit);
+    assertThat(core.step(readFor(B, core.status().term())).messages()).isEmpty();
+  }
+
+  @Test
+  void aFollowerOfAnotherTermConfirmsNothing() {
+    core.receive(core.accepted(B, 2));
+    assertThat(core.step(readFor(B, core.status().term() + 1)).replies()).isEmpty();
+    assertThat(core.step(readFor(B, core.status().term() - 1)).replies()).isEmpty();
+  }
+
+  @Test
+  void aMemberThatDoesNotVoteConfirmsNothing() {
+    core.receive(core.accepted(B, 2));
+    assertThat(core.step(readFor(D, core.status().term())).replies()).isEmpty();
+  }
+
+  @Test
+  void aFollowerDoesNotReplaceTheBlankEntry() {
+    assertThat(core.step(readFor(B, core.status().term())).replies()).isEmpty();
   }
 
   @Test

@@ -59,6 +59,7 @@ final class CoreLoop implements Work {
 
   private Mailbox.Turn turn = Mailbox.Turn.EMPTY;
   private volatile CoreStatus status;
+  private volatile long term;
   private volatile long lastTurnNanos;
 
   /** Each status moves this time forward by one interval, but never beyond the present. */
@@ -86,8 +87,14 @@ final class CoreLoop implements Work {
     this.listener = listener;
     this.groupCommit = new GroupCommit(mailbox);
     this.status = core.status();
+    this.term = core.term();
     this.lastTurnNanos = clock.nanos();
     this.dueNanos = lastTurnNanos;
+  }
+
+  /** Unlike the term in {@link #status}, this changes before any message of a new term leaves. */
+  long term() {
+    return term;
   }
 
   /** The last published status, which is at most a few milliseconds old. */
@@ -153,6 +160,7 @@ final class CoreLoop implements Work {
     events.add(new Event.Tick(now, clock.wallNanos(), lateNanos));
     events.addAll(turn.events());
     Effects effects = core.step(events);
+    term = core.term();
     dueNanos = now + core.restNanos();
     listener.turned(events, effects);
     groupCommit.taken(turn.commands());

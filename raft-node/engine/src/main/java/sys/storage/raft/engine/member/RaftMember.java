@@ -14,6 +14,7 @@ import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Event;
 import sys.storage.raft.core.RaftCore;
 import sys.storage.raft.core.Reply;
+import sys.storage.raft.core.Witness;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.LogReader;
@@ -52,7 +53,7 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
   private final LogWriter logWriter;
   private final CoreLoop turns;
   private final ReadIndexBatcher<Reply> readRounds =
-      new ReadIndexBatcher<>(confirmed -> readIndex(false, confirmed));
+      new ReadIndexBatcher<>(confirmed -> readIndex(false, Optional.empty(), confirmed));
   private final CapacityCheck capacity = new CapacityCheck();
   private final SnapshotScheduler snapshots;
   private final MemorySnapshots memorySnapshots;
@@ -310,14 +311,28 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
   /** Like {@link #read(boolean)}; see {@link ReadIndexBatcher#join} for the starter. */
   public CompletableFuture<Reply> read(boolean lease, Executor starter) {
     reads.increment();
-    return lease ? readIndex(true, () -> {}) : readRounds.join(starter);
+    return lease ? readIndex(true, Optional.empty(), () -> {}) : readRounds.join(starter);
   }
 
   @Override
   public CompletableFuture<ReadResult> readable(boolean lease, Executor starter) {
-    return read(lease, starter)
-        .handle((reply, failure) ->
-            failure == null ? ReadResult.of(reply) : RetryableRefusal.of(failure));
+    return resultOf(read(lease, starter));
+  }
+
+  /** Finds the read index for a follower, which has batched its reads already. */
+  public CompletableFuture<ReadResult> readableFor(Witness follower) {
+    reads.increment();
+    return resultOf(readIndex(false, Optional.of(follower), () -> {}));
+  }
+
+  /** Returns this member as the witness of the reads that have begun by now. */
+  public Witness witness() {
+    return new Witness(self, turns.term());
+  }
+
+  private static CompletableFuture<ReadResult> resultOf(CompletableFuture<Reply> read) {
+    return read.handle(
+        (reply, failure) -> failure == null ? ReadResult.of(reply) : RetryableRefusal.of(failure));
   }
 
   /**
@@ -331,8 +346,9 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
     return rounds.join(starter);
   }
 
-  private CompletableFuture<Reply> readIndex(boolean lease, Runnable confirmed) {
-    return request(id -> new Event.Read(id, lease))
+  private CompletableFuture<Reply> readIndex(
+      boolean lease, Optional<Witness> witness, Runnable confirmed) {
+    return request(id -> new Event.Read(id, lease, witness))
         .thenCompose(reply -> {
           confirmed.run();
           return awaitApplied(reply);

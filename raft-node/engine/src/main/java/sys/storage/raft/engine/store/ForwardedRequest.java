@@ -4,7 +4,8 @@ package sys.storage.raft.engine.store;
  * A request that a member forwards to the leader.
  *
  * @param id chosen by the sender, and echoed in the {@link ForwardedResponse}
- * @param payload the command, the renewal, the query or the request id; empty for any other request
+ * @param payload the command, the renewal, the query, the request id or the witness of a read;
+ *     otherwise empty
  */
 // The array is never compared, and is passed on without a copy.
 @SuppressWarnings("ArrayRecordComponent")

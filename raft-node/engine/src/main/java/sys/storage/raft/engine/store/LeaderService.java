@@ -124,7 +124,10 @@ final class LeaderService {
           ifLeading(leader, () -> renewForwarded(leader, request.payload(), starter))
               .thenApply(it -> ForwardedResponse.of(id, 0, it));
       case POSITION ->
-          leader.readable(false, starter).thenApply(it -> ForwardedResponse.of(id, it));
+          WitnessCodec.decode(request.payload())
+              .map(leader::readableFor)
+              .orElseGet(() -> leader.readable(false, starter))
+              .thenApply(it -> ForwardedResponse.of(id, it));
       case POSITION_BY_LEASE ->
           leader.readable(true, starter).thenApply(it -> ForwardedResponse.of(id, it));
       case ACTIVITY, REQUEST_ID ->

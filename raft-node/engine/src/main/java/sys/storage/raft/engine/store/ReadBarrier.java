@@ -25,8 +25,6 @@ final class ReadBarrier {
   private static final RetryableRefusal BEHIND =
       new RetryableRefusal(RetryableRefusal.Why.NOT_LEADING, "this member lags behind the leader");
 
-  private static final byte[] NOTHING = {};
-
   private final RaftNode node;
   private final RouteFinder routes;
   private final Scheduler clock;
@@ -91,7 +89,10 @@ final class ReadBarrier {
     CompletableFuture<ReadResult> answer =
         waits.forRead(
             status.term(),
-            route.link().ask(kind, NOTHING, Runnable::run).thenApply(ForwardedResponse::toRead));
+            route
+                .link()
+                .ask(kind, WitnessCodec.encode(member.witness()), Runnable::run)
+                .thenApply(ForwardedResponse::toRead));
     // The leader answers when it has executed its log, so a long command delays the answer.
     CompletableFuture<Boolean> answeredInTime =
         lag.orElse(answer.thenApply(_ -> true), TimeoutSweeper.EarlyEnd.NEVER, false);

@@ -32,10 +32,10 @@ final class ReadWatch {
     }
     boolean asked = false;
     for (Event event : events) {
-      if (event instanceof Event.Read(long _, boolean lease)) {
+      if (event instanceof Event.Read read) {
         asked = before.role() == Role.LEADER;
         rare.sawIf(stale, Rare.READ_ASKED_OF_STALE_LEADER);
-        rare.sawIf(stale && lease, Rare.LEASE_READ_ASKED_OF_STALE_LEADER);
+        rare.sawIf(stale && read.lease(), Rare.LEASE_READ_ASKED_OF_STALE_LEADER);
         rare.sawIf(
             after.role() == Role.LEADER
                 && after.commitIndex() < blankEntries.getOrDefault(member, 0L),

@@ -28,7 +28,7 @@ final class RequestWatch {
       switch (event) {
         case Event.Propose proposal -> proposals.add(proposal.requestId());
         case Event.TransferLeadership request -> transfers.add(request.requestId());
-        case Event.Read(long id, boolean lease) when lease -> leaseReads.add(id);
+        case Event.Read read when read.lease() -> leaseReads.add(read.requestId());
         default -> {}
       }
     }

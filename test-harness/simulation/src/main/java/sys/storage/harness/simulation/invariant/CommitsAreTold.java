@@ -14,8 +14,8 @@ import sys.storage.raft.core.message.Message;
  */
 final class CommitsAreTold extends Invariant {
 
-  /** The leader waits 1 ms, and a member reports a turn as late only beyond a further 10 ms. */
-  private static final long BOUND_NANOS = 12_000_000;
+  /** The leader waits 3 ms, and a member reports a turn as late only beyond a further 10 ms. */
+  private static final long BOUND_NANOS = 14_000_000;
 
   private static final long NOTHING_OWED = Long.MAX_VALUE;
 

@@ -2,8 +2,11 @@ package sys.storage.harness.simulation.invariant;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import sys.storage.raft.core.Event;
 import sys.storage.raft.core.Reply;
+import sys.storage.raft.core.Witness;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
@@ -18,6 +21,8 @@ final class ReadsSeeCommitted extends Invariant {
   private final History history;
   private final Map<MemberId, Map<Long, Long>> committedAtRead = new HashMap<>();
 
+  private final Map<MemberId, TreeMap<Long, Long>> committedAtNewTerm = new HashMap<>();
+
   ReadsSeeCommitted(History history) {
     this.history = history;
   }
@@ -30,10 +35,18 @@ final class ReadsSeeCommitted extends Invariant {
   @Override
   protected void turned(Turn turn) {
     for (Event event : turn.events()) {
-      if (event instanceof Event.Read(long requestId, boolean _)) {
-        waiting(turn).put(requestId, history.lastCommitted());
+      if (event instanceof Event.Read read) {
+        waiting(turn)
+            .put(
+                read.requestId(),
+                read.witness()
+                    .flatMap(this::committedOnLeavingTerm)
+                    .orElseGet(history::lastCommitted));
       }
     }
+    committedAtNewTerm
+        .computeIfAbsent(turn.member().id(), _ -> new TreeMap<>())
+        .putIfAbsent(turn.after().term(), history.lastCommitted());
     for (Reply reply : turn.effects().replies()) {
       Long committed = waiting(turn).remove(reply.requestId());
       if (committed != null && reply instanceof Reply.ReadReady(long _, long readIndex)) {
@@ -46,6 +59,13 @@ final class ReadsSeeCommitted extends Invariant {
             committed);
       }
     }
+  }
+
+  /** A follower's read began before the follower left its term, even if it arrives later. */
+  private Optional<Long> committedOnLeavingTerm(Witness witness) {
+    return Optional.ofNullable(committedAtNewTerm.get(witness.member()))
+        .map(byTerm -> byTerm.higherEntry(witness.term()))
+        .map(Map.Entry::getValue);
   }
 
   private Map<Long, Long> waiting(Turn turn) {

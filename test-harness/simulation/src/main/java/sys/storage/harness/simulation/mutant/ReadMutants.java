@@ -24,6 +24,11 @@ final class ReadMutants {
             killedBy("ReadsSeeCommitted", "ReadBarrier"),
             core("Replication", new Returns("confirmedRound", Long.MAX_VALUE))),
         mutant(
+            "any follower that asks confirms its own read",
+            "A leader and one follower may be the minority that is cut off.",
+            killedBy("ReadsSeeCommitted", "ReadBarrier"),
+            core("Replication", new Returns("isQuorumWith", true))),
+        mutant(
             "an old answer confirms new reads",
             "Whoever answers a round of the past may follow another leader now (etcd #20418).",
             killedBy("ReadsSeeCommitted", "ReadBarrier"),
