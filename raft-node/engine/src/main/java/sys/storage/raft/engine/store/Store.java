@@ -335,9 +335,14 @@ public final class Store implements AutoCloseable {
    * @return a refusal, or the reply of {@link Queries#answer}; never an unknown outcome
    */
   public CompletableFuture<CommandResult> query(byte[] query) {
+    return query(query, Runnable::run);
+  }
+
+  /** Like {@link #query(byte[])}. The queries of one pass of the event loop share a frame. */
+  public CompletableFuture<CommandResult> query(byte[] query, Executor eventLoop) {
     return askRepeatable(
         leader -> asLeader.query(leader, query, false),
-        link -> link.ask(ForwardedRequest.Kind.QUERY, query, Runnable::run));
+        link -> link.ask(ForwardedRequest.Kind.QUERY, query, eventLoop));
   }
 
   /** Answers a query on this member. A follower refuses a query that must be linearizable. */

@@ -193,7 +193,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
 
   private CompletableFuture<EncodedResponse> askLeader(LeaderQuery query, long room) {
     return router.run((member, _) ->
-        ReplyDecoder.keepingEncoded().responseOf(member, store.query(encode(query, room))));
+        ReplyDecoder.keepingEncoded()
+            .responseOf(member, store.query(encode(query, room), eventLoop)));
   }
 
   private byte[] encode(LeaderQuery query, long room) throws EtcdFailure {

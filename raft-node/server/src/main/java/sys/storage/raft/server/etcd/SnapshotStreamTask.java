@@ -1,6 +1,6 @@
 package sys.storage.raft.server.etcd;
 
-import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.io.IOException;
@@ -88,7 +88,7 @@ final class SnapshotStreamTask implements BlockingCallRunner.Work {
         SnapshotResponse.newBuilder()
             .setHeader(ResponseHeaders.of(member))
             .setRemainingBytes(left)
-            .setBlob(ByteString.copyFrom(chunk))
+            .setBlob(UnsafeByteOperations.unsafeWrap(chunk))
             .setVersion(MaintenanceService.PROTOCOL_VERSION)
             .build());
   }

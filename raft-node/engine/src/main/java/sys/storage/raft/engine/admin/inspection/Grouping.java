@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import sys.storage.raft.engine.state.command.EtcdFailure;
 import sys.storage.raft.engine.state.command.KeyRange;
 import sys.storage.raft.engine.state.keyspace.Keyspace;
+import sys.storage.raft.engine.state.keyspace.Values;
 import sys.storage.raft.engine.state.read.RangeSource;
 
 /**
@@ -28,9 +29,9 @@ record Grouping(ByteString prefix, ByteString shared) {
 
   static Grouping below(ByteString prefix, RangeSource keys) throws EtcdFailure {
     KeyRange range = Pages.range(prefix);
-    Keyspace.Slice slice = keys.read(range, Optional.empty(), 1);
+    Keyspace.Slice slice = keys.read(range, Optional.empty(), 1, Values.UNNEEDED);
     while (slice.items().isEmpty() && slice.resumeAfter().isPresent()) {
-      slice = keys.read(range, slice.resumeAfter(), 1);
+      slice = keys.read(range, slice.resumeAfter(), 1, Values.UNNEEDED);
     }
     var grouping = new Grouping(prefix, prefix);
     long all = keys.count(range);

@@ -19,6 +19,7 @@ import sys.storage.raft.engine.state.command.KeyValue;
 import sys.storage.raft.engine.state.etcd.EtcdRangeReader;
 import sys.storage.raft.engine.state.etcd.EtcdRevisions;
 import sys.storage.raft.engine.state.keyspace.Keyspace;
+import sys.storage.raft.engine.state.keyspace.Values;
 import sys.storage.raft.engine.state.keyspace.history.Timeline;
 import sys.storage.raft.engine.state.keyspace.quota.Quotas;
 import sys.storage.raft.engine.state.read.PinnedRevision;
@@ -146,7 +147,7 @@ public final class UsageScan {
     });
     Optional<Key> after = Optional.empty();
     do {
-      Keyspace.Slice slice = pinned.read(range, after);
+      Keyspace.Slice slice = pinned.read(range, after, Values.NEEDED);
       for (KeyValue version : slice.items()) {
         Sums sums = sumsOf(Pages.bytes(version.key()));
         sums.keys++;

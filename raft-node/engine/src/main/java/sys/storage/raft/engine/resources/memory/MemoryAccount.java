@@ -96,13 +96,19 @@ public final class MemoryAccount {
    * @throws MemoryExhaustedException if neither memory nor a temporary file has room
    */
   public Payload hold(byte[] bytes, int from) {
-    if (bytes.length - from <= Payload.TINY_BYTES) {
-      return Payload.ofTiny(from == 0 ? bytes : Arrays.copyOfRange(bytes, from, bytes.length));
+    return hold(bytes, from, bytes.length);
+  }
+
+  /** Holds a section of an array. */
+  public Payload hold(byte[] bytes, int from, int to) {
+    if (to - from <= Payload.TINY_BYTES) {
+      return Payload.ofTiny(
+          to - from == bytes.length ? bytes : Arrays.copyOfRange(bytes, from, to));
     }
     try (Spool spool = newSpool()) {
       spool.adopt(bytes);
       try (Payload whole = spool.toPayload()) {
-        return whole.part(from, bytes.length);
+        return whole.part(from, to);
       }
     } catch (IOException e) {
       throw refusal(e);

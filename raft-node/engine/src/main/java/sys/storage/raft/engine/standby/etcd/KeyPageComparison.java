@@ -13,6 +13,7 @@ import sys.storage.raft.engine.state.command.KeyRange;
 import sys.storage.raft.engine.state.etcd.EtcdRangeReader;
 import sys.storage.raft.engine.state.etcd.EtcdRevisions;
 import sys.storage.raft.engine.state.keyspace.Keyspace;
+import sys.storage.raft.engine.state.keyspace.Values;
 import sys.storage.raft.engine.state.read.PinnedRevision;
 import sys.storage.raft.engine.state.read.RangePage;
 import sys.storage.raft.etcd.api.KeyValue;
@@ -67,7 +68,7 @@ record KeyPageComparison(
     int slices = 0;
     Optional<Key> last = after;
     do {
-      Keyspace.Slice slice = pinned.read(KeyRange.ALL, last);
+      Keyspace.Slice slice = pinned.read(KeyRange.ALL, last, Values.NEEDED);
       for (var item : slice.items()) {
         ours.add(EtcdRangeReader.message(item));
         bytes += item.bytes();

@@ -21,7 +21,11 @@ public record KeyValue(
 
   /** Returns a copy with an empty value. */
   public KeyValue withoutValue() {
-    return new KeyValue(key, Value.EMPTY, createRevision, modRevision, version, lease);
+    return withValue(Value.EMPTY);
+  }
+
+  public KeyValue withValue(Value other) {
+    return new KeyValue(key, other, createRevision, modRevision, version, lease);
   }
 
   /** Bytes of key and value. */

@@ -18,7 +18,7 @@ public final class Value {
    */
   public static final int MAX_BYTES_FOR_ALL = 1 << 20;
 
-  static final Value EMPTY = new Value(new byte[0]);
+  public static final Value EMPTY = new Value(new byte[0]);
 
   private final byte[] bytes;
 

@@ -1,12 +1,13 @@
 package sys.storage.raft.engine.state.etcd;
 
-import com.google.protobuf.ByteString;
+import java.util.Arrays;
 import java.util.Optional;
 import sys.storage.raft.engine.state.command.EtcdFailure;
 import sys.storage.raft.engine.state.command.Key;
 import sys.storage.raft.engine.state.command.KeyRange;
 import sys.storage.raft.engine.state.command.KeyValue;
 import sys.storage.raft.engine.state.keyspace.Keyspace;
+import sys.storage.raft.engine.state.keyspace.Values;
 import sys.storage.raft.engine.state.read.RangeSource;
 import sys.storage.raft.etcd.api.Compare;
 import sys.storage.raft.etcd.api.TxnRequest;
@@ -33,7 +34,9 @@ final class EtcdComparisons {
     boolean any = false;
     Optional<Key> after = Optional.empty();
     do {
-      Keyspace.Slice slice = source.read(range, after);
+      Keyspace.Slice slice =
+          source.read(
+              range, after, Values.neededIf(compare.getTarget() == Compare.CompareTarget.VALUE));
       for (KeyValue item : slice.items()) {
         any = true;
         if (!holds(compare, Optional.of(item))) {
@@ -62,9 +65,8 @@ final class EtcdComparisons {
                   compare.getModRevision());
           case LEASE -> Long.compare(item.map(KeyValue::lease).orElse(0L), compare.getLease());
           case VALUE ->
-              ByteString.unsignedLexicographicalComparator()
-                  .compare(
-                      ByteString.copyFrom(item.orElseThrow().value().bytes()), compare.getValue());
+              Arrays.compareUnsigned(
+                  item.orElseThrow().value().bytes(), compare.getValue().toByteArray());
           case UNRECOGNIZED -> 0;
         };
     return switch (compare.getResult()) {

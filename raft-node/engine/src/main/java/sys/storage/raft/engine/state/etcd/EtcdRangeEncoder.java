@@ -4,6 +4,7 @@ import com.google.protobuf.CodedOutputStream;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -13,7 +14,9 @@ import sys.storage.raft.engine.state.command.EtcdFailure;
 import sys.storage.raft.engine.state.command.Key;
 import sys.storage.raft.engine.state.command.KeyRange;
 import sys.storage.raft.engine.state.command.KeyValue;
+import sys.storage.raft.engine.state.command.Value;
 import sys.storage.raft.engine.state.keyspace.Keyspace;
+import sys.storage.raft.engine.state.keyspace.Values;
 import sys.storage.raft.engine.state.read.RangeSource;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeRequest.SortTarget;
@@ -29,6 +32,9 @@ import sys.storage.raft.etcd.api.RangeResponse;
  * memory.
  */
 final class EtcdRangeEncoder {
+
+  /** A sort by value keeps so many bytes of each value, and reads the rest only to break a tie. */
+  private static final int SORTED_VALUE_BYTES = 256;
 
   private final RangeRequest request;
   private final RangeSource source;
@@ -69,9 +75,13 @@ final class EtcdRangeEncoder {
     } else if (EtcdRangeOrder.needsSorting(request) && request.getSortTarget() == SortTarget.KEY) {
       encodeDescending();
     } else if (EtcdRangeOrder.needsSorting(request)) {
-      encodeSorted();
+      try {
+        encodeSorted();
+      } catch (ComparisonFailed e) {
+        throw e.failure;
+      }
     } else {
-      scan(this::write);
+      scan(EtcdRangeOrder.values(request), this::write);
     }
     RangeResponse.newBuilder().setMore(more).setCount(count).build().writeTo(out);
     out.flush();
@@ -84,12 +94,12 @@ final class EtcdRangeEncoder {
   }
 
   /** Visits the keys that pass the filters in key order, and counts all keys of the range. */
-  private void scan(Visitor visitor) throws IOException, EtcdFailure {
+  private void scan(Values values, Visitor visitor) throws IOException, EtcdFailure {
     count = 0;
     boolean wanted = true;
     Optional<Key> after = Optional.empty();
     do {
-      Keyspace.Slice slice = source.read(range, after, keysNeeded());
+      Keyspace.Slice slice = source.read(range, after, keysNeeded(), values);
       count += slice.items().size();
       for (KeyValue item : slice.items()) {
         wanted = wanted && (!EtcdRangeOrder.passes(request, item) || visitor.visit(item));
@@ -151,7 +161,8 @@ final class EtcdRangeEncoder {
       while (bytes > limits.sortBytes() && starts.size() > 2) {
         bytes -= starts.removeFirst().bytes().length + KeyValue.OBJECT_BYTES;
       }
-      after = source.read(part, after).resumeAfter();
+      // Only a slice that was read with its values is known to fit into memory with them.
+      after = source.read(part, after, EtcdRangeOrder.values(request)).resumeAfter();
     } while (after.isPresent());
     return starts;
   }
@@ -161,7 +172,7 @@ final class EtcdRangeEncoder {
     var items = new ArrayList<KeyValue>();
     Optional<Key> after = Optional.empty();
     do {
-      Keyspace.Slice slice = source.read(part, after);
+      Keyspace.Slice slice = source.read(part, after, EtcdRangeOrder.values(request));
       items.addAll(slice.items());
       after = slice.resumeAfter();
     } while (after.isPresent());
@@ -169,13 +180,14 @@ final class EtcdRangeEncoder {
   }
 
   private void encodeSorted() throws IOException, EtcdFailure {
-    boolean hasValue = request.getKeysOnly() || sortsByValue();
+
     Optional<KeyValue> last = Optional.empty();
     do {
       var pass = new Pass(last);
-      scan(pass);
+      scan(Values.neededIf(sortsByValue()), pass);
       List<KeyValue> selected = pass.selected.stream().sorted(pass.order).toList();
       for (KeyValue item : selected) {
+        boolean hasValue = request.getKeysOnly() || (sortsByValue() && !mayBeCut(item));
         if (!write(hasValue ? item : source.get(item.key()))) {
           return;
         }
@@ -189,10 +201,48 @@ final class EtcdRangeEncoder {
     return request.getSortTarget() == SortTarget.VALUE;
   }
 
+  /** Leaves as much of the value as the order needs. */
+  private KeyValue cut(KeyValue item) {
+    if (!sortsByValue()) {
+      return item.withoutValue();
+    }
+    return mayBeCut(item)
+        ? item.withValue(Value.of(Arrays.copyOf(item.value().bytes(), SORTED_VALUE_BYTES)))
+        : item;
+  }
+
+  private static boolean mayBeCut(KeyValue item) {
+    return item.value().bytes().length >= SORTED_VALUE_BYTES;
+  }
+
+  private Comparator<KeyValue> orderOfCutItems() {
+    Comparator<KeyValue> order = EtcdRangeOrder.of(request);
+    return (one, other) -> {
+      try {
+        return mayBeCut(one) && one.value().equals(other.value())
+            ? order.compare(source.get(one.key()), source.get(other.key()))
+            : order.compare(one, other);
+      } catch (EtcdFailure failure) {
+        throw new ComparisonFailed(failure);
+      }
+    };
+  }
+
+  /** Carries a failure out of a comparator. */
+  @SuppressWarnings("serial")
+  private static final class ComparisonFailed extends RuntimeException {
+    private final EtcdFailure failure;
+
+    private ComparisonFailed(EtcdFailure failure) {
+      super(failure);
+      this.failure = failure;
+    }
+  }
+
   /** Selects the keys that directly follow those of the earlier passes in the sort order. */
   private final class Pass implements Visitor {
 
-    private final Comparator<KeyValue> order = EtcdRangeOrder.of(request);
+    private final Comparator<KeyValue> order = orderOfCutItems();
     private final PriorityQueue<KeyValue> selected = new PriorityQueue<>(order.reversed());
     private final Optional<KeyValue> lastWritten;
     private Optional<KeyValue> firstLeftOut = Optional.empty();
@@ -203,10 +253,11 @@ final class EtcdRangeEncoder {
     }
 
     @Override
-    public boolean visit(KeyValue item) {
+    public boolean visit(KeyValue whole) {
+      KeyValue item = cut(whole);
       if (lastWritten.filter(last -> order.compare(item, last) <= 0).isEmpty()
           && firstLeftOut.filter(first -> order.compare(item, first) > 0).isEmpty()) {
-        select(sortsByValue() ? item : item.withoutValue());
+        select(item);
       }
       return true;
     }

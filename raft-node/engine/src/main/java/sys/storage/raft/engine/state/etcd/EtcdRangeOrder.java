@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
 import sys.storage.raft.engine.state.command.KeyValue;
+import sys.storage.raft.engine.state.keyspace.Values;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeRequest.SortOrder;
 import sys.storage.raft.etcd.api.RangeRequest.SortTarget;
@@ -39,6 +40,11 @@ public final class EtcdRangeOrder {
    */
   public static boolean isMisordered(RangeRequest request, RangeResponse part) {
     return needsSorting(request) && (!part.hasHeader() || part.getMore());
+  }
+
+  /** A response needs the values to return them, or to be sorted by them. */
+  static Values values(RangeRequest request) {
+    return Values.neededIf(!request.getKeysOnly() || request.getSortTarget() == SortTarget.VALUE);
   }
 
   /** Whether the response lists its keys in another order than the store does. */

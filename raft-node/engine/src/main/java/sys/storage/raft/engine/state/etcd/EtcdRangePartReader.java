@@ -60,7 +60,7 @@ public final class EtcdRangePartReader implements AutoCloseable {
       return last(part, source.count(range));
     }
     int most = (int) Math.min(limit - found, Integer.MAX_VALUE);
-    Keyspace.Slice slice = source.read(range, after, most);
+    Keyspace.Slice slice = source.read(range, after, most, EtcdRangeOrder.values(request));
     List<KeyValue> items = slice.items();
     if (EtcdRangeOrder.needsSorting(request)) {
       items = items.stream().sorted(EtcdRangeOrder.of(request)).toList();

@@ -3,7 +3,6 @@ package sys.storage.raft.engine.state.etcd;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnsafeByteOperations;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -11,7 +10,6 @@ import java.util.OptionalLong;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.engine.resources.memory.MemoryAccount;
 import sys.storage.raft.engine.resources.memory.MemoryExhaustedException;
-import sys.storage.raft.engine.resources.memory.MemoryPool;
 import sys.storage.raft.engine.resources.memory.Payload;
 import sys.storage.raft.engine.resources.memory.ResponseBuilder;
 import sys.storage.raft.engine.state.command.EtcdChecks;
@@ -85,7 +83,7 @@ public final class EtcdRangeReader {
    */
   public static Encoded read(ReadableKeys state, RangeRequest request, ResponseBuilder responses)
       throws EtcdFailure {
-    Optional<Encoded> small = readOneSlice(state, request, responses.account(), Integer.MAX_VALUE);
+    Optional<Encoded> small = readOneSlice(state, request, responses.account());
     if (small.isPresent()) {
       return small.get();
     }
@@ -102,11 +100,11 @@ public final class EtcdRangeReader {
     }
   }
 
-  /** Reads one small key without ever waiting, or returns empty. An event loop may call this. */
+  /** Reads one key without ever waiting, or returns empty. An event loop may call this. */
   public static Optional<Encoded> readAtOnce(
       ReadableKeys state, RangeRequest request, MemoryAccount account) throws EtcdFailure {
     return isOneLookup(request)
-        ? state.readAtOnce(() -> readOneSlice(state, request, account, MemoryPool.SMALL_BYTES))
+        ? state.readAtOnce(() -> readOneSlice(state, request, account))
         : Optional.empty();
   }
 
@@ -120,23 +118,35 @@ public final class EtcdRangeReader {
    * This is safe because the thread never waits while it holds the slice.
    */
   private static Optional<Encoded> readOneSlice(
-      ReadableKeys state, RangeRequest request, MemoryAccount account, int maxBytes)
-      throws EtcdFailure {
+      ReadableKeys state, RangeRequest request, MemoryAccount account) throws EtcdFailure {
     KeyRange range = range(request.getKey(), request.getRangeEnd());
     StateReadResult.Found<Keyspace.Slice> read =
         requireFound(state.slice(range, Optional.empty(), revision(request), Integer.MAX_VALUE));
     Optional<LoadedRange> whole = LoadedRange.of(range, read.value());
-    if (whole.isEmpty() || whole.get().encodedBytes() > maxBytes) {
+    if (whole.isEmpty()) {
       return Optional.empty();
     }
-    int size = whole.get().encodedBytes();
-    var bytes = new ByteArrayOutputStream(size);
+    long newest = revision(request).isPresent() ? state.revision() : read.revision();
+    return encodeLoaded(
+            whole.get().encodedBytes(),
+            account,
+            out -> EtcdRangeEncoder.encode(request, whole.get(), LIMITS, out))
+        .map(body -> new Encoded(EtcdRevisions.toEtcd(newest), body));
+  }
+
+  @FunctionalInterface
+  interface Encoding {
+    void writeTo(CodedOutputStream out) throws IOException, EtcdFailure;
+  }
+
+  /** Encodes keys that are in memory, or returns empty if the account has no room for them. */
+  static Optional<Payload> encodeLoaded(int mostBytes, MemoryAccount account, Encoding encoding)
+      throws EtcdFailure {
+    var bytes = new byte[mostBytes];
+    var out = CodedOutputStream.newInstance(bytes);
     try {
-      var out = CodedOutputStream.newInstance(bytes, Math.min(size, BUFFER_BYTES));
-      EtcdRangeEncoder.encode(request, whole.get(), LIMITS, out);
-      long newest = revision(request).isPresent() ? state.revision() : read.revision();
-      return Optional.of(
-          new Encoded(EtcdRevisions.toEtcd(newest), account.hold(bytes.toByteArray(), 0)));
+      encoding.writeTo(out);
+      return Optional.of(account.hold(bytes, 0, out.getTotalBytesWritten()));
     } catch (MemoryExhaustedException _) {
       return Optional.empty();
     } catch (IOException impossible) {

@@ -4,10 +4,8 @@ import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +14,6 @@ import java.util.function.Predicate;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.engine.resources.memory.MemoryAccount;
 import sys.storage.raft.engine.resources.memory.MemoryExhaustedException;
-import sys.storage.raft.engine.resources.memory.MemoryPool;
 import sys.storage.raft.engine.resources.memory.Payload;
 import sys.storage.raft.engine.resources.memory.ResponseBuilder;
 import sys.storage.raft.engine.state.command.Caller;
@@ -44,7 +41,10 @@ public final class EtcdTxnReader implements AutoCloseable {
   /** A response up to this size is built without a reservation, as for a range of one slice. */
   private static final int SMALL_BYTES = 256 << 10;
 
-  private static final int FEW_LOOKUPS = 8;
+  /** To look up so many keys takes less time than to parse their request. */
+  private static final int FEW_LOOKUPS = 128;
+
+  private static final int COUNTER_BYTES = 256;
 
   private final ReadableState state;
   private final PinnedRevision newest;
@@ -115,7 +115,7 @@ public final class EtcdTxnReader implements AutoCloseable {
       try (var reader = new EtcdTxnReader(state)) {
         boolean succeeded = EtcdComparisons.allHold(txn, reader.newest, FeatureLevel.HIGHEST);
         return reader
-            .readSmall(succeeded, reader.reads(txn, succeeded), account, MemoryPool.SMALL_BYTES)
+            .readSmall(succeeded, reader.reads(txn, succeeded), account)
             .map(body -> new Encoded(reader.header.getRevision(), body));
       }
     });
@@ -138,14 +138,18 @@ public final class EtcdTxnReader implements AutoCloseable {
   private Payload read(TxnRequest txn, ResponseBuilder responses) throws EtcdFailure {
     boolean succeeded = EtcdComparisons.allHold(txn, newest, FeatureLevel.HIGHEST);
     List<Read> reads = reads(txn, succeeded);
-    Optional<Payload> small = readSmall(succeeded, reads, responses.account(), SMALL_BYTES);
+    Optional<Payload> small = readSmall(succeeded, reads, responses.account());
     if (small.isPresent()) {
       return small.get();
     }
     boolean sorts = reads.stream().anyMatch(read -> EtcdRangeOrder.needsSorting(read.request()));
     return responses.<EtcdFailure>build(
         EtcdRangeReader.SLICE_BYTES + (sorts ? EtcdRangeReader.LIMITS.sortBytes() : 0),
-        out -> encode(succeeded, reads, out, EtcdRangeReader.BUFFER_BYTES));
+        out ->
+            encode(
+                succeeded,
+                reads,
+                CodedOutputStream.newInstance(out, EtcdRangeReader.BUFFER_BYTES)));
   }
 
   private RangeSource source(RangeRequest request) throws EtcdFailure {
@@ -160,38 +164,32 @@ public final class EtcdTxnReader implements AutoCloseable {
     return older.getLast();
   }
 
-  private Optional<Payload> readSmall(
-      boolean succeeded, List<Read> reads, MemoryAccount account, int maxBytes) throws EtcdFailure {
+  private Optional<Payload> readSmall(boolean succeeded, List<Read> reads, MemoryAccount account)
+      throws EtcdFailure {
     // No reservation covers the loaded keys, so the thread must not wait for the lock between
     // reads.
-    Optional<Loaded> loaded = state.read(() -> load(reads, maxBytes));
+    Optional<Loaded> loaded = state.read(() -> load(reads));
     if (loaded.isEmpty()) {
       return Optional.empty();
     }
-    int size = loaded.get().encodedBytes();
-    try {
-      var bytes = new ByteArrayOutputStream(size);
-      encode(succeeded, loaded.get().reads(), bytes, Math.min(size, EtcdRangeReader.BUFFER_BYTES));
-      return Optional.of(account.hold(bytes.toByteArray(), 0));
-    } catch (MemoryExhaustedException _) {
-      return Optional.empty();
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
+    return EtcdRangeReader.encodeLoaded(
+        loaded.get().encodedBytes(), account, out -> encode(succeeded, loaded.get().reads(), out));
   }
 
   /** Returns empty if the ranges are too large, or if a read fails. */
-  private static Optional<Loaded> load(List<Read> reads, int maxBytes) {
+  private static Optional<Loaded> load(List<Read> reads) {
     var loaded = new ArrayList<Read>(reads.size());
-    int size = 0;
+    int size = Short.BYTES; // for the field "succeeded"
     try {
       for (Read read : reads) {
         KeyRange range =
             EtcdRangeReader.range(read.request().getKey(), read.request().getRangeEnd());
         Optional<LoadedRange> whole =
-            LoadedRange.of(range, read.source().read(range, Optional.empty()));
+            LoadedRange.of(
+                range,
+                read.source().read(range, Optional.empty(), EtcdRangeOrder.values(read.request())));
         size += whole.map(LoadedRange::encodedBytes).orElse(0);
-        if (whole.isEmpty() || size > maxBytes) {
+        if (whole.isEmpty() || size > SMALL_BYTES) {
           return Optional.empty();
         }
         loaded.add(new Read(read.request(), whole.get()));
@@ -203,10 +201,10 @@ public final class EtcdTxnReader implements AutoCloseable {
   }
 
   /** Encodes each range twice, because the size of a nested message precedes its bytes. */
-  private void encode(boolean succeeded, List<Read> reads, OutputStream bytes, int bufferBytes)
+  private void encode(boolean succeeded, List<Read> reads, CodedOutputStream out)
       throws IOException, EtcdFailure {
-    var out = CodedOutputStream.newInstance(bytes, bufferBytes);
-    var counter = CodedOutputStream.newInstance(OutputStream.nullOutputStream(), bufferBytes);
+
+    var counter = CodedOutputStream.newInstance(OutputStream.nullOutputStream(), COUNTER_BYTES);
     TxnResponse.newBuilder().setSucceeded(succeeded).build().writeTo(out);
     for (Read read : reads) {
       int before = counter.getTotalBytesWritten();

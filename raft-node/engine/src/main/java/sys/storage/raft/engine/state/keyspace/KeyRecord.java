@@ -57,7 +57,7 @@ record KeyRecord(long modRevision, long lastChange, Optional<KeyValue> live) {
     return in.getLong() >= revision ? OptionalLong.of(in.getLong()) : OptionalLong.empty();
   }
 
-  static KeyRecord read(Key key, OffHeapBlockStore blocks, int block) {
+  static KeyRecord read(Key key, OffHeapBlockStore blocks, int block, Values values) {
     ByteBuffer in = ByteBuffer.wrap(blocks.beginning(block, VALUE_AT));
     long modRevision = in.getLong();
     long lastChange = in.getLong();
@@ -67,11 +67,10 @@ record KeyRecord(long modRevision, long lastChange, Optional<KeyValue> live) {
     long createRevision = in.getLong();
     long version = in.getLong();
     long lease = in.getLong();
-    byte[] value = blocks.get(block, VALUE_AT);
+    Value value = values == Values.NEEDED ? Value.of(blocks.get(block, VALUE_AT)) : Value.EMPTY;
     return new KeyRecord(
         modRevision,
         lastChange,
-        Optional.of(
-            new KeyValue(key, Value.of(value), createRevision, modRevision, version, lease)));
+        Optional.of(new KeyValue(key, value, createRevision, modRevision, version, lease)));
   }
 }

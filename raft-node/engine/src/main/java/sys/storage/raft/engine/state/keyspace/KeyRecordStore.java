@@ -68,7 +68,7 @@ public final class KeyRecordStore implements AutoCloseable {
    */
   Optional<KeyRecord> read(Key key, OptionalInt block) {
     return block.isPresent()
-        ? Optional.of(KeyRecord.read(key, blocks, block.getAsInt()))
+        ? Optional.of(KeyRecord.read(key, blocks, block.getAsInt(), Values.NEEDED))
         : Optional.empty();
   }
 
@@ -123,8 +123,8 @@ public final class KeyRecordStore implements AutoCloseable {
   /** A key and the number of its block. The record itself is read only on demand. */
   record Entry(Key key, int block) {}
 
-  KeyRecord read(Entry entry) {
-    return KeyRecord.read(entry.key(), blocks, entry.block());
+  KeyRecord read(Entry entry, Values values) {
+    return KeyRecord.read(entry.key(), blocks, entry.block(), values);
   }
 
   OptionalLong lastChangeSince(long revision, Entry entry) {

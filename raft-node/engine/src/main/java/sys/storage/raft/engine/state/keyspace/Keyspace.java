@@ -352,7 +352,7 @@ public final class Keyspace implements AutoCloseable {
         revision(),
         Integer.MAX_VALUE,
         entry -> {
-          KeyRecord old = records.read(entry);
+          KeyRecord old = records.read(entry, Values.NEEDED);
           var _ = delete(entry.key(), OptionalInt.of(entry.block()), Optional.of(old));
           return old.live();
         });
@@ -405,7 +405,12 @@ public final class Keyspace implements AutoCloseable {
    * @param limit the maximum number of items
    */
   public Slice scan(KeyRange range, Optional<Key> after, long at, int limit) {
-    return scan(range, after, at, limit, entry -> versionAt(entry.key(), records.read(entry), at));
+    return scan(range, after, at, limit, Values.NEEDED);
+  }
+
+  public Slice scan(KeyRange range, Optional<Key> after, long at, int limit, Values values) {
+    return scan(
+        range, after, at, limit, entry -> versionAt(entry.key(), records.read(entry, values), at));
   }
 
   private Slice scan(

@@ -85,7 +85,8 @@ public final class QuotaCheck {
   private void addDeleted(KeyRange range) {
     Optional<Key> after = Optional.empty();
     do {
-      Keyspace.Slice slice = keyspace.scan(range, after, keyspace.revision(), Integer.MAX_VALUE);
+      Keyspace.Slice slice =
+          keyspace.scan(range, after, keyspace.revision(), Integer.MAX_VALUE, Values.UNNEEDED);
       for (KeyValue item : slice.items()) {
         Key key = item.key();
         if (!sizes.containsKey(key) && !Iterables.any(subtracted, it -> it.contains(key))) {

@@ -8,12 +8,13 @@ import sys.storage.raft.engine.state.command.Key;
 import sys.storage.raft.engine.state.command.KeyRange;
 import sys.storage.raft.engine.state.command.KeyValue;
 import sys.storage.raft.engine.state.keyspace.Keyspace;
+import sys.storage.raft.engine.state.keyspace.Values;
 
 /** A whole range that is already in memory, in key order. */
 public record LoadedRange(List<KeyValue> items) implements RangeSource {
 
-  /** An estimate of the encoding overhead of one key-value pair, or of a response. */
-  private static final int MESSAGE_BYTES = 48;
+  /** The most that the encoding adds to one key-value pair, or to a response. */
+  private static final int MESSAGE_BYTES = 56;
 
   /** Returns the range if its first slice holds all of its keys. */
   public static Optional<LoadedRange> of(KeyRange range, Keyspace.Slice first) {
@@ -22,7 +23,7 @@ public record LoadedRange(List<KeyValue> items) implements RangeSource {
         : Optional.of(new LoadedRange(first.items()));
   }
 
-  /** Returns about the size of a response with all keys. */
+  /** Returns an upper bound on the size of a response with all keys. */
   public int encodedBytes() {
     int bytes = MESSAGE_BYTES;
     for (KeyValue item : items) {
@@ -32,7 +33,7 @@ public record LoadedRange(List<KeyValue> items) implements RangeSource {
   }
 
   @Override
-  public Keyspace.Slice read(KeyRange range, Optional<Key> after, int limit) {
+  public Keyspace.Slice read(KeyRange range, Optional<Key> after, int limit, Values values) {
     return new Keyspace.Slice(items, Optional.empty());
   }
 

@@ -11,6 +11,7 @@ import sys.storage.raft.engine.state.command.KeyRange;
 import sys.storage.raft.engine.state.command.KeyValue;
 import sys.storage.raft.engine.state.keyspace.ContentHash;
 import sys.storage.raft.engine.state.keyspace.Keyspace;
+import sys.storage.raft.engine.state.keyspace.Values;
 import sys.storage.raft.engine.state.keyspace.changes.ChangePosition;
 import sys.storage.raft.engine.state.keyspace.history.History;
 import sys.storage.raft.engine.state.keyspace.history.HistoryPins;
@@ -42,9 +43,11 @@ public final class PinnedRevision implements RangeSource, AutoCloseable {
   }
 
   @Override
-  public Keyspace.Slice read(KeyRange range, Optional<Key> after, int limit) throws EtcdFailure {
+  public Keyspace.Slice read(KeyRange range, Optional<Key> after, int limit, Values values)
+      throws EtcdFailure {
 
-    return reading(after.isPresent(), keyspace -> keyspace.scan(range, after, revision, limit));
+    return reading(
+        after.isPresent(), keyspace -> keyspace.scan(range, after, revision, limit, values));
   }
 
   @Override
@@ -97,7 +100,7 @@ public final class PinnedRevision implements RangeSource, AutoCloseable {
     var hash = new ContentHash();
     Optional<Key> after = Optional.empty();
     do {
-      Keyspace.Slice slice = read(KeyRange.ALL, after);
+      Keyspace.Slice slice = read(KeyRange.ALL, after, Values.NEEDED);
       slice.items().forEach(hash::add);
       after = slice.resumeAfter();
     } while (after.isPresent());

@@ -6,17 +6,20 @@ import sys.storage.raft.engine.state.command.Key;
 import sys.storage.raft.engine.state.command.KeyRange;
 import sys.storage.raft.engine.state.command.KeyValue;
 import sys.storage.raft.engine.state.keyspace.Keyspace;
+import sys.storage.raft.engine.state.keyspace.Values;
 
 /** The keys of one revision, which are read one slice at a time. */
 public interface RangeSource {
 
   /** Reads the slice of a range that follows {@code after}. */
-  default Keyspace.Slice read(KeyRange range, Optional<Key> after) throws EtcdFailure {
-    return read(range, after, Integer.MAX_VALUE);
+  default Keyspace.Slice read(KeyRange range, Optional<Key> after, Values values)
+      throws EtcdFailure {
+    return read(range, after, Integer.MAX_VALUE, values);
   }
 
   /** Reads a slice of which the caller needs at most {@code limit} keys. */
-  Keyspace.Slice read(KeyRange range, Optional<Key> after, int limit) throws EtcdFailure;
+  Keyspace.Slice read(KeyRange range, Optional<Key> after, int limit, Values values)
+      throws EtcdFailure;
 
   /** Counts all keys of a range. */
   long count(KeyRange range) throws EtcdFailure;
@@ -28,8 +31,8 @@ public interface RangeSource {
   static RangeSource of(Keyspace keyspace, long revision) {
     return new RangeSource() {
       @Override
-      public Keyspace.Slice read(KeyRange range, Optional<Key> after, int limit) {
-        return keyspace.scan(range, after, revision, limit);
+      public Keyspace.Slice read(KeyRange range, Optional<Key> after, int limit, Values values) {
+        return keyspace.scan(range, after, revision, limit, values);
       }
 
       @Override

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import sys.storage.raft.engine.member.CommandResult;
 import sys.storage.raft.engine.member.MemberView;
@@ -39,7 +40,7 @@ import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.etcd.api.TxnRequest;
 
-/** Answers each {@link LeaderQuery} on a thread of its own. Thread-safe. */
+/** Answers each {@link LeaderQuery} from the leader's state. Thread-safe. */
 public final class QueryExecutor implements Queries {
   /** The heap for the largest page, which ends with the largest value. */
   public static final int PAGE_ROOM_BYTES = 3 << 20;
@@ -67,12 +68,21 @@ public final class QueryExecutor implements Queries {
       return CompletableFuture.completedFuture(refusal(malformed));
     }
     return confirm(leader, request.query())
-        .thenApplyAsync(
-            read ->
-                read instanceof RetryableRefusal notNow
-                    ? notNow
-                    : execute(leader, lessor, request, forwarded),
-            Thread::startVirtualThread);
+        .thenCompose(read ->
+            read instanceof RetryableRefusal notNow
+                ? CompletableFuture.completedFuture(notNow)
+                : run(request, () -> execute(leader, lessor, request, forwarded)));
+  }
+
+  /** The thread that confirms reads must not wait, so only a small answer is made there. */
+  private CompletableFuture<CommandResult> run(QueryRequest request, Supplier<CommandResult> work) {
+    boolean isSmall =
+        request.query() instanceof LeaderQuery.LeaseTimeToLive && request.roomBytes() == 0;
+    Optional<CommandResult> atOnce =
+        isSmall ? state.readAtOnce(() -> Optional.of(work.get())) : Optional.empty();
+    return atOnce
+        .map(CompletableFuture::completedFuture)
+        .orElseGet(() -> CompletableFuture.supplyAsync(work, Thread::startVirtualThread));
   }
 
   /**

@@ -62,6 +62,11 @@ public final class LargeRevisions {
     return events;
   }
 
+  synchronized boolean isEncoded(long revision, Selection selection) {
+    Events events = inUse.get(new Subject(revision, selection));
+    return events != null && events.encoded.isPresent();
+  }
+
   /** The encoded {@code events} field of a watch response. */
   final class Events implements AutoCloseable {
 

@@ -261,7 +261,11 @@ public final class WatchMultiplexer implements AutoCloseable {
   private void catchUp(Watcher watcher, Pin kept) throws InterruptedException {
     while (watcher.next() < next && isOpen(watcher) && !client.isGone()) {
       client.awaitReady();
-      Batch batch = read(watcher.selection(Long.MAX_VALUE), watcher.next(), kept);
+      long from = watcher.next();
+      boolean isShared =
+          from >= state.firstWatched() && largeRevisions.isEncoded(from, watcher.selection(from));
+      Batch batch =
+          isShared ? Batch.tooLarge(from) : read(watcher.selection(Long.MAX_VALUE), from, kept);
       if (batch.kind() == Kind.SMALL) {
         send(watcher, batch);
       } else if (batch.kind() == Kind.COMPACTED) {
@@ -312,12 +316,26 @@ public final class WatchMultiplexer implements AutoCloseable {
     Batch batch = read(wanted, from, kept);
     next = batch.next();
     // A watch is behind if its events do not fit into the batch, or are no longer in the history.
-    for (Watcher behind :
-        batch.kind() == Kind.SMALL ? deliver(batch, () -> read(wanted, from, kept)) : all()) {
-      behind.seenUpTo(from - 1);
-      catchUp(behind, kept);
+    List<Watcher> behind =
+        batch.kind() == Kind.SMALL ? deliver(batch, () -> read(wanted, from, kept)) : all();
+    for (Map.Entry<Selection, List<Watcher>> alike : bySelection(behind, from).entrySet()) {
+      // While this is open, the watches share one encoding of a large revision.
+      try (LargeRevisions.Events _ = largeRevisions.open(from, alike.getKey())) {
+        for (Watcher watcher : alike.getValue()) {
+          watcher.seenUpTo(from - 1);
+          catchUp(watcher, kept);
+        }
+      }
     }
     subscription.advanceTo(next);
+  }
+
+  private static Map<Selection, List<Watcher>> bySelection(List<Watcher> watchers, long revision) {
+    var groups = new LinkedHashMap<Selection, List<Watcher>>();
+    for (Watcher watcher : watchers) {
+      groups.computeIfAbsent(watcher.selection(revision), _ -> new ArrayList<>()).add(watcher);
+    }
+    return groups;
   }
 
   /** The result of reading one batch. Only a batch of whole, small revisions is sent. */
@@ -331,6 +349,10 @@ public final class WatchMultiplexer implements AutoCloseable {
    * @param next the first revision that the batch does not concern
    */
   private record Batch(Kind kind, List<ChangeEvent> changes, long next) {
+
+    static Batch tooLarge(long revision) {
+      return new Batch(Kind.TOO_LARGE, List.of(), revision + 1);
+    }
 
     Batch only(BitSet positions, long following) {
       var some = new ArrayList<ChangeEvent>(positions.cardinality());
@@ -348,7 +370,7 @@ public final class WatchMultiplexer implements AutoCloseable {
       case ChangesResult.Compacted(long oldest) -> new Batch(Kind.COMPACTED, List.of(), oldest);
       case ChangesResult.Events batch
           when batch.next().isWithinRevision() || batch.bytes() > pieceBytes ->
-          new Batch(Kind.TOO_LARGE, List.of(), from + 1);
+          Batch.tooLarge(from);
       case ChangesResult.Events(List<ChangeEvent> changes, ChangePosition following) ->
           new Batch(Kind.SMALL, changes, following.revision());
     };

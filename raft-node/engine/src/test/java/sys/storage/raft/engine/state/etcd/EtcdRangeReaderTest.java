@@ -30,6 +30,7 @@ import sys.storage.raft.engine.state.command.Key;
 import sys.storage.raft.engine.state.command.KeyRange;
 import sys.storage.raft.engine.state.command.Operation;
 import sys.storage.raft.engine.state.keyspace.Keyspace;
+import sys.storage.raft.engine.state.keyspace.Values;
 import sys.storage.raft.engine.state.read.PinnedRevision;
 import sys.storage.raft.engine.state.read.RangeSource;
 import sys.storage.raft.etcd.api.KeyValue;
@@ -113,7 +114,13 @@ class EtcdRangeReaderTest {
   void aRangeThatIsSortedInManyPassesEqualsOneThatIsSortedAtOnce() throws Exception {
     var random = new Random(1);
     for (int round = 0; round < 6; round++) {
-      apply(_ -> random.nextInt(3) == 0, number -> put(key(number), "v" + random.nextInt(50)));
+      apply(
+          _ -> random.nextInt(3) == 0,
+          number ->
+              put(
+                  key(number),
+                  "v".repeat(random.nextBoolean() ? 1 : random.nextInt(253, 258))
+                      + random.nextInt(50)));
     }
     List<KeyValue> all = read(RangeRequest.newBuilder()).getKvsList();
     for (int i = 0; i < 200; i++) {
@@ -138,9 +145,9 @@ class EtcdRangeReaderTest {
       RangeSource counting =
           new RangeSource() {
             @Override
-            public Keyspace.Slice read(KeyRange range, Optional<Key> after, int limit)
-                throws EtcdFailure {
-              Keyspace.Slice slice = pinned.read(range, after, limit);
+            public Keyspace.Slice read(
+                KeyRange range, Optional<Key> after, int limit, Values values) throws EtcdFailure {
+              Keyspace.Slice slice = pinned.read(range, after, limit, values);
               items.addAndGet(slice.items().size());
               return slice;
             }

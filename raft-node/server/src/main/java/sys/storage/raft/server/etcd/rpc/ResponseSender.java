@@ -23,7 +23,11 @@ public final class ResponseSender {
   private static final Logger log = LoggerFactory.getLogger(ResponseSender.class);
 
   private static final int SMALL_CHUNK_BYTES = 2 << 10;
-  private static final int LARGE_CHUNK_BYTES = 32 << 10;
+  private static final int MEDIUM_CHUNK_BYTES = 32 << 10;
+  private static final int LARGE_CHUNK_BYTES = 128 << 10;
+
+  /** Large chunks use only a part of the share, so that most responses get medium ones. */
+  private static final double LARGE_FILL = 0.25;
 
   /** The objects of one queued message, besides its bytes. */
   private static final int MESSAGE_BYTES = 128;
@@ -37,7 +41,7 @@ public final class ResponseSender {
   private final Queue<Item> queue = new ArrayDeque<>();
   private long queuedBytes;
   private int largeBodies;
-  private boolean largeChunks;
+  private int chunkBytes = SMALL_CHUNK_BYTES;
   private boolean scheduled;
   private boolean ended;
 
@@ -102,11 +106,16 @@ public final class ResponseSender {
   }
 
   private synchronized int chunkBytes() {
+    growTo(MEDIUM_CHUNK_BYTES, SMALL_CHUNK_BYTES, 1);
+    growTo(LARGE_CHUNK_BYTES, MEDIUM_CHUNK_BYTES, LARGE_FILL);
+    return chunkBytes;
+  }
+
+  private void growTo(int larger, int from, double fill) {
     // TLS and the queued messages can each need as much memory as the chunk itself.
-    largeChunks =
-        largeChunks
-            || (queuedBytes >= SMALL_CHUNK_BYTES && buffers.tryCharge(2L * LARGE_CHUNK_BYTES, 1));
-    return largeChunks ? LARGE_CHUNK_BYTES : SMALL_CHUNK_BYTES;
+    if (chunkBytes == from && queuedBytes >= from && buffers.tryCharge(2L * larger, fill)) {
+      chunkBytes = larger;
+    }
   }
 
   /** Starts sending what is queued. */
@@ -205,8 +214,8 @@ public final class ResponseSender {
     }
     synchronized (this) {
       queuedBytes -= finishedBytes;
-      if (queuedBytes == 0 && largeChunks) {
-        largeChunks = false;
+      if (queuedBytes == 0 && chunkBytes > SMALL_CHUNK_BYTES) {
+        chunkBytes = SMALL_CHUNK_BYTES;
         buffers.giveBack();
       }
     }
@@ -243,7 +252,7 @@ public final class ResponseSender {
     }
     queue.clear();
     largeBodies = 0;
-    if (largeChunks || queuedBytes > 0) {
+    if (chunkBytes > SMALL_CHUNK_BYTES || queuedBytes > 0) {
       buffers.close();
     }
     port.slowClients().moved(this);

@@ -13,6 +13,7 @@ import sys.storage.raft.engine.state.command.EtcdFailure;
 import sys.storage.raft.engine.state.command.KeyRange;
 import sys.storage.raft.engine.state.etcd.EtcdRangeReader;
 import sys.storage.raft.engine.state.etcd.EtcdRevisions;
+import sys.storage.raft.engine.state.keyspace.Values;
 import sys.storage.raft.engine.state.read.PinnedRevision;
 import sys.storage.raft.engine.state.settings.ReplicatedSettings;
 import sys.storage.raft.engine.state.standby.lineage.Lineage;
@@ -149,7 +150,7 @@ final class EtcdCopy implements AutoCloseable {
   List<KeyValue> keys() {
     try (PinnedRevision newest =
         EtcdRangeReader.found(reference.state().pin(OptionalLong.empty()))) {
-      return newest.read(KeyRange.ALL, Optional.empty()).items().stream()
+      return newest.read(KeyRange.ALL, Optional.empty(), Values.NEEDED).items().stream()
           .map(EtcdRangeReader::message)
           .toList();
     } catch (EtcdFailure impossible) {

@@ -89,8 +89,7 @@ public final class History implements AutoCloseable {
     enter(change.revision());
     rememberSpan(change.key());
     samples.offer(change.key(), position);
-    byte[] encoded = change.encode();
-    ring.append(encoded, encoded.length);
+    change.appendTo(ring);
     if (holds(change.previous())) {
       setNext(change.previous(), position);
     }
@@ -212,9 +211,7 @@ public final class History implements AutoCloseable {
   }
 
   public HistoryRecord at(long position) {
-    byte[] encoded = new byte[sizeAt(position)];
-    ring.read(position, encoded, encoded.length);
-    return HistoryRecord.decode(encoded);
+    return HistoryRecord.read(ring, position, keyAt(position));
   }
 
   /** Returns the position that follows the change at a position. */

@@ -5,6 +5,7 @@ import java.util.Optional;
 import sys.storage.raft.engine.state.command.Key;
 import sys.storage.raft.engine.state.command.KeyValue;
 import sys.storage.raft.engine.state.command.Value;
+import sys.storage.raft.engine.state.keyspace.offheap.ByteRing;
 
 /**
  * One change of one key, as stored in the history. A change holds the version that it replaced, not
@@ -39,15 +40,13 @@ public record HistoryRecord(
   static final int DELETION = 1;
   static final int REPLACED = 2;
 
-  byte[] encode() {
-    int size =
-        FIXED_BYTES
-            + key.bytes().length
-            + before.map(version -> VERSION_BYTES + version.value().bytes().length).orElse(0);
+  void appendTo(ByteRing ring) {
+    byte[] value = before.map(KeyValue::value).orElse(Value.EMPTY).bytes();
+    int size = sizeWithoutValue(key, before.isPresent());
     int flags = (deletion ? DELETION : 0) | (before.isPresent() ? REPLACED : 0);
     ByteBuffer out =
         ByteBuffer.allocate(size)
-            .putInt(size)
+            .putInt(size + value.length)
             .putLong(revision)
             .putLong(next)
             .putLong(previous)
@@ -58,32 +57,37 @@ public record HistoryRecord(
         out.putLong(version.createRevision())
             .putLong(version.modRevision())
             .putLong(version.version())
-            .putLong(version.lease())
-            .put(version.value().bytes()));
-    return out.array();
+            .putLong(version.lease()));
+    ring.append(out.array(), size);
+    ring.append(value, value.length);
   }
 
-  static HistoryRecord decode(byte[] encoded) {
-    ByteBuffer in = ByteBuffer.wrap(encoded).position(REVISION_AT);
-    long revision = in.getLong();
-    long next = in.getLong();
-    long previous = in.getLong();
-    int flags = in.get();
-    byte[] keyBytes = new byte[in.getShort()];
-    in.get(keyBytes);
-    Key key = Key.of(keyBytes);
-    Optional<KeyValue> before =
-        (flags & REPLACED) == 0 ? Optional.empty() : Optional.of(readVersion(key, in));
-    return new HistoryRecord(revision, next, previous, (flags & DELETION) != 0, key, before);
+  private static int sizeWithoutValue(Key key, boolean replaced) {
+    return FIXED_BYTES + key.bytes().length + (replaced ? VERSION_BYTES : 0);
   }
 
-  private static KeyValue readVersion(Key key, ByteBuffer in) {
-    long createRevision = in.getLong();
-    long modRevision = in.getLong();
-    long version = in.getLong();
-    long lease = in.getLong();
-    byte[] value = new byte[in.remaining()];
-    in.get(value);
-    return new KeyValue(key, Value.of(value), createRevision, modRevision, version, lease);
+  static HistoryRecord read(ByteRing ring, long position, Key key) {
+    long flags = ring.number(position + FLAGS_AT, 1);
+    boolean replaced = (flags & REPLACED) != 0;
+    var head = new byte[sizeWithoutValue(key, replaced)];
+    ring.read(position, head, head.length);
+    ByteBuffer in = ByteBuffer.wrap(head);
+    Optional<KeyValue> before = Optional.empty();
+    if (replaced) {
+      var value = new byte[in.getInt() - head.length];
+      ring.read(position + head.length, value, value.length);
+      in.position(head.length - VERSION_BYTES);
+      before =
+          Optional.of(
+              new KeyValue(
+                  key, Value.of(value), in.getLong(), in.getLong(), in.getLong(), in.getLong()));
+    }
+    return new HistoryRecord(
+        in.getLong(REVISION_AT),
+        in.getLong(NEXT_AT),
+        in.getLong(PREVIOUS_AT),
+        (flags & DELETION) != 0,
+        key,
+        before);
   }
 }
