@@ -2,11 +2,9 @@ package sys.storage.raft.engine.state.etcd;
 
 import com.google.protobuf.CodedOutputStream;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
@@ -26,10 +24,10 @@ import sys.storage.raft.etcd.api.RangeResponse;
  * Encodes the response to a range request, without its header, while the keys are read. The memory
  * in use does not depend on the size of the range.
  *
- * <p>A range in descending key order is read twice: forwards for the bounds of its slices, and then
- * slice by slice from its end. Any other sorted range is read in passes. Each pass looks at all
- * keys, and selects as many of the next keys in the sort order as fit into a fixed amount of
- * memory.
+ * <p>A range in descending key order is read from its end, a few hundred keys at a time: forwards
+ * for the bounds of their slices, and then slice by slice backwards. Any other sorted range is read
+ * in passes. Each pass looks at all keys, and selects as many of the next keys in the sort order as
+ * fit into a fixed amount of memory.
  */
 final class EtcdRangeEncoder {
 
@@ -138,7 +136,8 @@ final class EtcdRangeEncoder {
     count = source.count(range);
     Optional<Key> end = range.to();
     do {
-      for (Key start : lastSliceStarts(new KeyRange(range.from(), end)).reversed()) {
+      Key near = source.nearEnd(new KeyRange(range.from(), end));
+      for (Key start : sliceStarts(new KeyRange(Optional.of(near), end)).reversed()) {
         for (KeyValue item : all(new KeyRange(Optional.of(start), end)).reversed()) {
           if (EtcdRangeOrder.passes(request, item) && !write(item)) {
             return;
@@ -149,18 +148,11 @@ final class EtcdRangeEncoder {
     } while (!end.equals(range.from()));
   }
 
-  /** Returns where the last slices of a range begin, as many as fit into the memory for sorting. */
-  private Deque<Key> lastSliceStarts(KeyRange part) throws EtcdFailure {
-    var starts = new ArrayDeque<Key>();
-    long bytes = 0;
+  private List<Key> sliceStarts(KeyRange part) throws EtcdFailure {
+    var starts = new ArrayList<Key>();
     Optional<Key> after = Optional.empty();
     do {
       starts.add(after.map(Key::next).or(part::from).orElseThrow());
-      bytes += starts.getLast().bytes().length + KeyValue.OBJECT_BYTES;
-      // The last slice may be empty, so two are needed to make progress.
-      while (bytes > limits.sortBytes() && starts.size() > 2) {
-        bytes -= starts.removeFirst().bytes().length + KeyValue.OBJECT_BYTES;
-      }
       // Only a slice that was read with its values is known to fit into memory with them.
       after = source.read(part, after, EtcdRangeOrder.values(request)).resumeAfter();
     } while (after.isPresent());

@@ -115,6 +115,10 @@ public final class KeyRecordStore implements AutoCloseable {
     return counts.count(range, this);
   }
 
+  Key nearEnd(KeyRange range) {
+    return counts.nearEnd(range);
+  }
+
   /** Adds the tombstone of a deletion in a loaded history. The key must have no record. */
   public void addTombstone(Key key, long revision, long position) {
     put(key, OptionalInt.empty(), new KeyRecord(revision, position, Optional.empty()));

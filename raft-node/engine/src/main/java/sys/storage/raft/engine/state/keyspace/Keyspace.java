@@ -454,6 +454,11 @@ public final class Keyspace implements AutoCloseable {
     return range.isEmpty() ? 0 : records.count(range).keys() - countHistory.growthAfter(at, range);
   }
 
+  /** Returns the start of a range, or a later key of it after which only few keys follow. */
+  public Key nearEnd(KeyRange range) {
+    return records.nearEnd(range);
+  }
+
   /** Returns the number and size of the keys that a range has now, without visiting them all. */
   public Amount amount(KeyRange range) {
     return range.isEmpty() ? Amount.ZERO : records.count(range);

@@ -1,5 +1,6 @@
 package sys.storage.raft.engine.state.keyspace;
 
+import com.google.common.collect.Comparators;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -100,6 +101,16 @@ final class LiveKeyCounts {
     spans.get(index).records--;
     mergeWithNextIfSmall(index);
     mergeWithNextIfSmall(index - 1);
+  }
+
+  /** Returns a key of a range after which the range has at most one span of records. */
+  Key nearEnd(KeyRange range) {
+    Key from = range.from().orElse(LOWEST_KEY);
+    int last = range.to().map(this::indexOf).orElse(spans.size() - 1);
+    if (last > 0 && !range.endsBehind(spans.get(last).start)) {
+      last--;
+    }
+    return Comparators.max(from, spans.get(last).start);
   }
 
   /** Counts the live keys of a range that is not inverted. */

@@ -43,6 +43,11 @@ public record LoadedRange(List<KeyValue> items) implements RangeSource {
   }
 
   @Override
+  public Key nearEnd(KeyRange range) {
+    return range.from().orElseThrow();
+  }
+
+  @Override
   public KeyValue get(Key key) {
     return items.get(Collections.binarySearch(Lists.transform(items, KeyValue::key), key));
   }

@@ -56,6 +56,11 @@ public final class PinnedRevision implements RangeSource, AutoCloseable {
   }
 
   @Override
+  public Key nearEnd(KeyRange range) throws EtcdFailure {
+    return reading(true, keyspace -> keyspace.nearEnd(range));
+  }
+
+  @Override
   public KeyValue get(Key key) throws EtcdFailure {
     return reading(true, keyspace -> keyspace.get(key, revision).orElseThrow());
   }

@@ -24,6 +24,9 @@ public interface RangeSource {
   /** Counts all keys of a range. */
   long count(KeyRange range) throws EtcdFailure;
 
+  /** See {@link Keyspace#nearEnd}. */
+  Key nearEnd(KeyRange range) throws EtcdFailure;
+
   /** Reads a key that exists at this revision. */
   KeyValue get(Key key) throws EtcdFailure;
 
@@ -38,6 +41,11 @@ public interface RangeSource {
       @Override
       public long count(KeyRange range) {
         return keyspace.count(range, revision);
+      }
+
+      @Override
+      public Key nearEnd(KeyRange range) {
+        return keyspace.nearEnd(range);
       }
 
       @Override

@@ -153,6 +153,11 @@ class EtcdRangeReaderTest {
             }
 
             @Override
+            public Key nearEnd(KeyRange range) throws EtcdFailure {
+              return pinned.nearEnd(range);
+            }
+
+            @Override
             public long count(KeyRange range) throws EtcdFailure {
               return pinned.count(range);
             }
@@ -174,13 +179,27 @@ class EtcdRangeReaderTest {
   }
 
   @Test
-  void aDescendingRangeIsWholeIfFewBoundsFitIntoMemory() throws Exception {
-    apply(_ -> true, number -> put(key(number), LARGE));
-    RangeRequest.Builder request =
-        RangeRequest.newBuilder().setSortOrder(SortOrder.DESCEND).setKeysOnly(true);
-
-    assertThat(encode(request, new EtcdRangeEncoder.Limits(Integer.MAX_VALUE, 1)))
-        .isEqualTo(sortedAtOnce(read(RangeRequest.newBuilder()).getKvsList(), request));
+  void aDescendingRangeIsWholeBetweenAnyBounds() throws Exception {
+    apply(_ -> true, number -> put(key(number), "v"));
+    List<KeyValue> all = read(RangeRequest.newBuilder()).getKvsList();
+    var responses = new ResponseBuilder(account, account::newReservation);
+    // The store divides its keys into spans of 256, whose starts are the hard cases.
+    List<Integer> bounds = List.of(0, 1, 255, 256, 257, 512, 768, 1_024, 1_025, KEYS);
+    for (int from : bounds) {
+      for (int to : bounds) {
+        RangeRequest request =
+            RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key(from)))
+                .setRangeEnd(ByteString.copyFromUtf8(key(to)))
+                .setSortOrder(SortOrder.DESCEND)
+                .build();
+        try (Payload body = EtcdRangeReader.read(driver.state, request, responses).body()) {
+          assertThat(RangeResponse.parseFrom(body.input()).getKvsList())
+              .as("%d to %d", from, to)
+              .isEqualTo(all.subList(from, Math.max(from, to)).reversed());
+        }
+      }
+    }
   }
 
   private static RangeResponse sortedAtOnce(List<KeyValue> all, RangeRequest.Builder request) {
