@@ -1,4 +1,4 @@
-// Pins the release of etcd's load generator that bin/lab bench workloads builds.
+// Pins the release of etcd's load generator that bin/lab bench lifetime builds.
 // The published figures come from this release, so measure them again if you change it.
 module sys.storage/benchmark
 

@@ -61,7 +61,7 @@ public final class Bench {
     if (SIDE_BY_SIDE.contains(part) || part == Part.LARGE) {
       options.stores().forEach(stores::programOf);
     }
-    if (part == Part.WORKLOADS || part == Part.COMPARE) {
+    if (part == Part.FEATURES || part == Part.COMPARE) {
       stores.programOf(StoreStarter.Kind.ETCD);
     }
     if (part == Part.COMPARE) {
@@ -82,9 +82,13 @@ public final class Bench {
                 .formatted(
                     options.single() ? "one member" : "three members", environment.processors()));
     var results = new Results(options.directory(), environment, options.quick());
-    if (options.parts().contains(Part.WORKLOADS)) {
-      begin(Part.WORKLOADS);
-      new Workloads(stores, terminal, results, options).run();
+    if (options.parts().contains(Part.FEATURES)) {
+      begin(Part.FEATURES);
+      new Features(stores, terminal, results, options).run();
+    }
+    if (options.parts().contains(Part.GROWTH)) {
+      begin(Part.GROWTH);
+      Growth.run(stores, terminal, results, options.runs());
     }
     for (Part part : SIDE_BY_SIDE) {
       if (options.parts().contains(part)) {
@@ -101,7 +105,7 @@ public final class Bench {
       new Comparison(new Rivals(stores), terminal, results).run(options);
     }
     List<Part> parts = new ArrayList<>(options.parts());
-    parts.removeAll(List.of(Part.WORKLOADS, Part.COMPARE, Part.LARGE));
+    parts.removeAll(List.of(Part.FEATURES, Part.GROWTH, Part.COMPARE, Part.LARGE));
     parts.removeAll(SIDE_BY_SIDE);
     if (!parts.isEmpty()) {
       laboratory.start(_ -> {});
@@ -160,7 +164,8 @@ public final class Bench {
               new Snapshots(laboratory, cluster, members, terminal, results).run(options);
           case BACKUP -> new Backups(laboratory, members, terminal, results).run(options);
           case SCALE -> new Scale(cluster, members, terminal, results, options).run();
-          case WORKLOADS,
+          case FEATURES,
+              GROWTH,
               ORDINARY,
               LIFETIME,
               PAUSES,

@@ -39,7 +39,8 @@ public record BenchOptions(
 
   /** A benchmark that can be run on its own. */
   public enum Part {
-    WORKLOADS,
+    FEATURES,
+    GROWTH,
     ORDINARY,
     LIFETIME,
     PAUSES,

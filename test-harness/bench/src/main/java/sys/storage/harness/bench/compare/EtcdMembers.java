@@ -1,5 +1,8 @@
 package sys.storage.harness.bench.compare;
 
+import io.grpc.Channel;
+import io.grpc.ManagedChannel;
+import io.grpc.StatusRuntimeException;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -8,12 +11,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import sys.storage.harness.testbed.cluster.ResidentMemory;
 import sys.storage.harness.testbed.laboratory.BackgroundProcess;
+import sys.storage.harness.testbed.laboratory.LaboratoryException;
+import sys.storage.harness.testbed.laboratory.LoopbackCertificate;
 
 /**
  * The members of a store that serves the etcd API.
@@ -30,6 +37,18 @@ public record EtcdMembers(
   /** Returns the total CPU time of all members since they started. */
   public long processorNanos() {
     return processes.stream().mapToLong(Metrics::processorNanos).sum();
+  }
+
+  /** Calls the leader before a measurement. */
+  void prepare(Optional<LoopbackCertificate> certificate, Consumer<Channel> calls) {
+    ManagedChannel leader = LoopbackCertificate.channel(addresses.getFirst(), certificate);
+    try {
+      calls.accept(leader);
+    } catch (StatusRuntimeException e) {
+      throw new LaboratoryException("cannot prepare %s: %s".formatted(store, e.getMessage()), e);
+    } finally {
+      leader.shutdownNow();
+    }
   }
 
   /** Counts how often each thread of the members has gone to sleep. Only Linux reports it. */

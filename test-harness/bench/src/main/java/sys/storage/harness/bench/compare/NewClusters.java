@@ -49,10 +49,8 @@ public record NewClusters(StoreStarter stores) {
   public List<Figure> overLifetime(Kind kind, boolean quick, Consumer<String> progress)
       throws IOException, InterruptedException {
     try (var _ = stores.begin()) {
-      EtcdBenchmark benchmark = EtcdBenchmark.prepare(stores.projectRoot, stores.directory);
-      stores.stopLater(benchmark::stop);
-      EtcdMembers members = stores.start(kind, List.of(), Optional.empty()).members();
-      LoadedStore store = LoadedStore.prepare(members, benchmark, Optional.empty());
+      LoadedStore store = LoadedStore.start(stores, kind);
+      EtcdMembers members = store.members();
       var figures = new ArrayList<Figure>();
       int rounds = quick ? 1 : LIFETIME_ROUNDS;
       for (int round = 1; round <= rounds; round++) {

@@ -11,7 +11,6 @@ import java.util.List;
  */
 public record Workload(String name, int operations, String flags) {
 
-  private static final int RENEWALS_WITH_LOGIN = 128;
   private static final String SMALL_VALUES = "--key-space-size=1000 --key-size=16 --val-size=256";
 
   static final Workload PUT = new Workload("put", 20_000, SMALL_VALUES);
@@ -23,7 +22,7 @@ public record Workload(String name, int operations, String flags) {
           2_000,
           "--streams=64 --watch-per-stream=50 --watched-key-total=100 --key-space-size=100");
 
-  /** Gets the JVM to compile the path of a write before the first round. */
+  /** Gets the JVM to compile the path of a write before a measurement. */
   public static final Workload WARM_UP = new Workload("put", 200_000, "--val-size=100");
 
   /** The workloads of one round, in the order in which they run. */
@@ -35,14 +34,6 @@ public record Workload(String name, int operations, String flags) {
           new Workload("stm", 6_000, "--keys=1000 --keys-per-txn=2"),
           KEEP_ALIVE,
           WATCH);
-
-  /**
-   * Returns this workload for a store with users. etcd's client logs in before it opens a stream,
-   * and the program opens a stream for each renewal. A renewal then costs a password check.
-   */
-  Workload withUsers() {
-    return equals(KEEP_ALIVE) ? new Workload(name, RENEWALS_WITH_LOGIN, flags) : this;
-  }
 
   List<String> arguments() {
     String total = name.equals(WATCH.name) ? "--put-total" : "--total";

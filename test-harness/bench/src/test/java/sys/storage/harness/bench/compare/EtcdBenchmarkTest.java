@@ -27,7 +27,7 @@ class EtcdBenchmarkTest {
         new EtcdMembers(
             "none", List.of(), new HttpPut("PUT", URI.create("http://127.0.0.1:1"), ""), List.of());
 
-    assertThatThrownBy(() -> benchmark.measure(Workload.PUT, members, List.of()))
+    assertThatThrownBy(() -> benchmark.measure(Workload.PUT, members))
         .isInstanceOf(LaboratoryException.class)
         .hasMessageContaining("no leader");
   }

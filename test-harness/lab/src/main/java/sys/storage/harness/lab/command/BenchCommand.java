@@ -18,8 +18,8 @@ import picocli.CommandLine.Spec;
 import sys.storage.harness.bench.Bench;
 import sys.storage.harness.bench.BenchOptions;
 import sys.storage.harness.bench.BenchOptions.Part;
+import sys.storage.harness.bench.compare.FeatureClient;
 import sys.storage.harness.bench.compare.Rivals;
-import sys.storage.harness.bench.compare.StorePair;
 import sys.storage.harness.bench.compare.StoreStarter;
 import sys.storage.harness.kubernetes.machine.DirectoryLock;
 import sys.storage.harness.testbed.cluster.StepFailed;
@@ -44,9 +44,10 @@ import sys.storage.harness.testbed.terminal.Terminal;
       "'replicas' and 'standby' run once, whatever --runs says. With --cluster=current, this"
           + " machine must reach the pod addresses. For 'standby', the pods must also reach this"
           + " machine.",
-      "'workloads' compares the CPU time per operation with etcd's, under six workloads of etcd's"
-          + " benchmark program, also with TLS and users. It then adds idle clients, leases and keys."
-          + " It needs etcd (or ETCD_BIN), and Go (or ETCD_BENCHMARK_BIN).",
+      "'features' compares the time of 37 features of the etcd API with etcd's, with TLS and a"
+          + " login. It needs etcd (or ETCD_BIN) and Go.",
+      "'growth' measures how the CPU time per operation grows with idle clients, leases and keys."
+          + " Like 'lifetime', it needs Go (or ETCD_BENCHMARK_BIN).",
       "'ordinary' compares with etcd on new clusters under light load, which is what users see"
           + " first. 'compare' compares peak write and read throughput with etcd. Both need etcd"
           + " (or ETCD_BIN); 'compare' also needs h2load.",
@@ -73,8 +74,8 @@ final class BenchCommand implements Callable<Integer> {
       paramLabel = "PART",
       arity = "0..*",
       description =
-          "Benchmarks to run: ${COMPLETION-CANDIDATES}. Default: all except large, scale, backup,"
-              + " lifetime, pauses, control-plane, replicas and standby. By default, workloads, ordinary and compare"
+          "Benchmarks to run: ${COMPLETION-CANDIDATES}. Default: all except growth, large, scale, backup,"
+              + " lifetime, pauses, control-plane, replicas and standby. By default, features, ordinary and compare"
               + " run only if their programs are installed and --quick is not set.")
   private List<Part> parts = List.of();
 
@@ -253,13 +254,13 @@ final class BenchCommand implements Callable<Integer> {
     if (!quick && !compares) {
       terminal.line("skipping ordinary and compare: etcd or h2load is not installed");
     }
-    boolean workloads = !quick && StorePair.isAvailable(Place.root());
-    if (!quick && !workloads) {
-      terminal.line("skipping workloads: etcd or its benchmark program is missing");
+    boolean features = !quick && FeatureClient.isAvailable(Place.root());
+    if (!quick && !features) {
+      terminal.line("skipping features: etcd or Go is not installed");
     }
     return Stream.of(Part.values())
-        .filter(part -> part != Part.LIFETIME && part != Part.PAUSES)
-        .filter(part -> workloads || part != Part.WORKLOADS)
+        .filter(part -> part != Part.GROWTH && part != Part.LIFETIME && part != Part.PAUSES)
+        .filter(part -> features || part != Part.FEATURES)
         .filter(part -> part != Part.LARGE && part != Part.SCALE && part != Part.BACKUP)
         .filter(part -> part != Part.REPLICAS && part != Part.STANDBY && part != Part.CONTROL_PLANE)
         .filter(part -> compares || (part != Part.ORDINARY && part != Part.COMPARE))
