@@ -105,7 +105,7 @@ final class BackupCommand implements Callable<Integer> {
   @Option(
       names = "--rate",
       paramLabel = "MIB",
-      defaultValue = "16",
+      defaultValue = "32",
       description =
           "Maximum rate in MiB per second at which the member writes its snapshot, and at which the snapshot is read. 0 means no limit. Default: ${DEFAULT-VALUE}")
   private int rate;
