@@ -8,7 +8,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import sys.storage.raft.core.Role;
 import sys.storage.raft.engine.member.CommandResult;
+import sys.storage.raft.engine.member.RaftMember;
 import sys.storage.raft.engine.member.RaftNode;
 import sys.storage.raft.engine.member.ReadResult;
 import sys.storage.raft.engine.member.RetryableRefusal;
@@ -36,12 +38,14 @@ public final class SimulatedStore {
   private static final ProcessLimits LIMITS =
       new ProcessLimits(1L << 30, 1L << 30, 1L << 30, 1 << 16);
 
+  private final RaftNode node;
   private final Life life;
   private final RegisterMachine state;
   private final Store store;
 
   SimulatedStore(
       RaftNode node, RegisterMachine state, LeaderAccess access, Life life, LocalClock clock) {
+    this.node = node;
     this.life = life;
     this.state = state;
     this.store =
@@ -80,8 +84,20 @@ public final class SimulatedStore {
         () ->
             store.isBehind()
                 ? store.query(new byte[] {(byte) key})
-                : readAfter(store.readable(lease), key),
+                : readAfter(readable(key, lease), key),
         result -> answer.accept(replyOf(result).map(Reading::decode)));
+  }
+
+  /**
+   * Few runs bring a stale leader the request of a follower with which it is no quorum. For half of
+   * the keys, a leader is therefore its own witness, which must confirm just as little.
+   */
+  private CompletableFuture<ReadResult> readable(int key, boolean lease) {
+    RaftMember member = node.member().orElse(null);
+    if (lease || key % 2 == 0 || member == null || member.status().role() != Role.LEADER) {
+      return store.readable(lease);
+    }
+    return member.readableFor(member.witness());
   }
 
   private CompletableFuture<CommandResult> readAfter(
