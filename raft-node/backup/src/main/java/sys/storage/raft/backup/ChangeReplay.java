@@ -9,6 +9,7 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.engine.admin.inspection.ChangeQuery;
 import sys.storage.raft.engine.admin.inspection.Pages;
 import sys.storage.raft.engine.state.KeyValueState;
+import sys.storage.raft.engine.state.auth.ReadableRanges;
 import sys.storage.raft.engine.state.command.CommandWithCaller;
 import sys.storage.raft.engine.state.command.EtcdCommand;
 import sys.storage.raft.engine.state.command.EtcdFailure;
@@ -37,7 +38,7 @@ record ChangeReplay(KeyValueState state, ChangeQuery query, ChangeQuery.Listener
       var _ = state.apply(List.of(entry));
       ChangesRequest next = query.from(first);
       while (next.getRevision() <= newest() && query.after().precedes(newest(), committed)) {
-        ChangesResponse.Builder page = Pages.changes(state, next, pin);
+        ChangesResponse.Builder page = Pages.changes(state, next, pin, ReadableRanges.ALL);
         for (KeyChange.Builder change : page.getChangesBuilderList()) {
           if (query.after().precedes(change.getRevision(), committed)
               && !query.until().precedes(change.getRevision(), committed)) {

@@ -18,6 +18,7 @@ import sys.storage.raft.engine.admin.inspection.Moment;
 import sys.storage.raft.engine.admin.inspection.Pages;
 import sys.storage.raft.engine.admin.inspection.PastKeys;
 import sys.storage.raft.engine.admin.inspection.TimeText;
+import sys.storage.raft.engine.state.auth.ReadableRanges;
 import sys.storage.raft.engine.state.command.EtcdFailure;
 import sys.storage.raft.engine.state.etcd.EtcdRevisions;
 import sys.storage.raft.etcd.api.KeysRequest;
@@ -181,7 +182,7 @@ record StoredArchive(BackupStoreOptions place, String name, TimeText times) impl
     @Override
     public KeysResponse read(KeysRequest request) throws IOException {
       try {
-        return Pages.keys(past.state(), request);
+        return Pages.keys(past.state(), request, ReadableRanges.ALL);
       } catch (EtcdFailure e) {
         throw new IOException(
             "the archived log skips revision %d: choose one that raft-node changes lists"

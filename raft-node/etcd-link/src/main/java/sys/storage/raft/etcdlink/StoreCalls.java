@@ -153,7 +153,7 @@ public final class StoreCalls implements AutoCloseable {
 
   private String nextStep(CallFailure failure) {
     if (failure.needsLogin() || failure.says("authentication failed")) {
-      return "give the password (--user) or the certificate (--cert) of a user with the role root";
+      return "give the password (--user) or the certificate (--cert) of a user that may use these keys. usage, and a change of a quota, need the role root";
     }
     if (failure.isUnimplemented()) {
       return "this command needs a member of RaftCluster 0.6.0 or later";

@@ -16,10 +16,12 @@ import sys.storage.raft.engine.state.read.ReadableRights;
 import sys.storage.raft.etcd.api.AuthGrpc;
 import sys.storage.raft.etcd.api.ClusterGrpc;
 import sys.storage.raft.etcd.api.ElectionGrpc;
+import sys.storage.raft.etcd.api.InspectionGrpc;
 import sys.storage.raft.etcd.api.KVGrpc;
 import sys.storage.raft.etcd.api.LeaseGrpc;
 import sys.storage.raft.etcd.api.LockGrpc;
 import sys.storage.raft.etcd.api.MaintenanceGrpc;
+import sys.storage.raft.etcd.api.QuotaGrpc;
 import sys.storage.raft.etcd.api.WatchGrpc;
 
 /**
@@ -45,7 +47,11 @@ final class AuthorizationInterceptor implements ServerInterceptor {
       Set.of(
           ClusterGrpc.getMemberListMethod(),
           MaintenanceGrpc.getStatusMethod(),
-          MaintenanceGrpc.getAlarmMethod());
+          MaintenanceGrpc.getAlarmMethod(),
+          InspectionGrpc.getLocateMethod(),
+          InspectionGrpc.getKeysMethod(),
+          InspectionGrpc.getChangesMethod(),
+          QuotaGrpc.getListQuotasMethod());
 
   private final ReadableRights state;
   private final CallerAuthenticator authenticator;

@@ -113,8 +113,8 @@ public final class EtcdPort implements Drainable, AutoCloseable {
                 context.internal()),
             new LockService(queue, queueKeys),
             new ElectionService(state, queue, queueKeys, authenticator),
-            new InspectionService(state, store, context.usage(), context.log()),
-            new QuotaService(state, data.commands),
+            new InspectionService(state, store, context.usage(), context.log(), data.authenticator),
+            new QuotaService(state, data.commands, data.authenticator),
             new HealthStatusManager().getHealthService(),
             ProtoReflectionServiceV1.newInstance());
     var callMetrics = new CallMetrics(metrics.registry(), services);

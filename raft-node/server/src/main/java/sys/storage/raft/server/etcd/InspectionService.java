@@ -16,6 +16,7 @@ import sys.storage.raft.engine.admin.export.LogWitness;
 import sys.storage.raft.engine.admin.inspection.Pages;
 import sys.storage.raft.engine.admin.inspection.UsageReport;
 import sys.storage.raft.engine.admin.inspection.UsageScan;
+import sys.storage.raft.engine.state.auth.ReadableRanges;
 import sys.storage.raft.engine.state.command.EtcdFailure;
 import sys.storage.raft.engine.state.etcd.EtcdRevisions;
 import sys.storage.raft.engine.state.keyspace.history.HistoryPins;
@@ -34,8 +35,8 @@ import sys.storage.raft.etcd.api.UsageResponse;
 import sys.storage.raft.server.admin.usage.UsageSurvey;
 
 /**
- * Answers from this member's own state, so that an administrator can look during an outage too. The
- * {@link AuthorizationInterceptor} admits only root.
+ * Answers from this member's own state, so that an administrator can look during an outage too.
+ * Only root gets the usage. Any other user sees the keys and changes that it may read.
  */
 final class InspectionService extends InspectionGrpc.InspectionImplBase {
   private static final Duration PATIENCE = Duration.ofSeconds(3);
@@ -44,6 +45,7 @@ final class InspectionService extends InspectionGrpc.InspectionImplBase {
   private final Store store;
   private final UsageSurvey survey;
   private final LogWitness log;
+  private final CallerAuthenticator authenticator;
 
   /** Bounds the pages that are being built on the heap. */
   private final Semaphore pages = new Semaphore(2);
@@ -53,7 +55,13 @@ final class InspectionService extends InspectionGrpc.InspectionImplBase {
     A read() throws EtcdFailure, IOException, InterruptedException;
   }
 
-  InspectionService(ReadableState state, Store store, UsageSurvey survey, LogWitness log) {
+  InspectionService(
+      ReadableState state,
+      Store store,
+      UsageSurvey survey,
+      LogWitness log,
+      CallerAuthenticator authenticator) {
+    this.authenticator = authenticator;
     this.log = log;
     this.state = state;
     this.store = store;
@@ -121,7 +129,7 @@ final class InspectionService extends InspectionGrpc.InspectionImplBase {
 
   @Override
   public void keys(KeysRequest request, StreamObserver<KeysResponse> out) {
-    answerWithPage(out, request.getRevision(), () -> Pages.keys(state, request));
+    answerWithPage(out, request.getRevision(), () -> Pages.keys(state, request, readable()));
   }
 
   @Override
@@ -134,7 +142,7 @@ final class InspectionService extends InspectionGrpc.InspectionImplBase {
             throw new IllegalArgumentException("no member of this cluster has issued this offset");
           }
           try (HistoryPins.Pin pin = state.pinChanges(OptionalLong.empty())) {
-            ChangesResponse.Builder page = Pages.changes(state, request, pin);
+            ChangesResponse.Builder page = Pages.changes(state, request, pin, readable());
             Timeline times = timeline();
             page.getChangesBuilderList()
                 .forEach(change ->
@@ -145,6 +153,10 @@ final class InspectionService extends InspectionGrpc.InspectionImplBase {
             return page.build();
           }
         });
+  }
+
+  private ReadableRanges readable() throws EtcdFailure {
+    return state.rights().readableBy(authenticator.caller());
   }
 
   /** An invented offset would make the history read a value as the length of a record. */

@@ -126,6 +126,24 @@ final class InspectedStore implements AutoCloseable {
     auth.authEnable(AuthEnableRequest.getDefaultInstance());
   }
 
+  /** Adds a user that may use only some prefixes. */
+  void addUser(String user, String... prefixes) {
+    var auth = AuthGrpc.newBlockingStub(as("root"));
+    auth.userAdd(AuthUserAddRequest.newBuilder().setName(user).setPassword("secret").build());
+    auth.roleAdd(AuthRoleAddRequest.newBuilder().setName(user).build());
+    for (String prefix : prefixes) {
+      var grant = AuthRoleGrantPermissionRequest.newBuilder().setName(user);
+      grant
+          .getPermBuilder()
+          .setPermType(Permission.Type.READWRITE)
+          .setKey(bytes(prefix))
+          .setRangeEnd(endOf(bytes(prefix)));
+      auth.roleGrantPermission(grant.build());
+    }
+    auth.userGrantRole(AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(user).build());
+    logIn(user);
+  }
+
   void logIn(String user) {
     tokens.put(
         user,

@@ -20,23 +20,63 @@ import sys.storage.raft.engine.admin.inspection.UsageReport;
 import sys.storage.raft.etcd.api.ChangesRequest;
 import sys.storage.raft.etcd.api.InspectionGrpc;
 import sys.storage.raft.etcd.api.KVGrpc;
+import sys.storage.raft.etcd.api.KeysRequest;
+import sys.storage.raft.etcd.api.KeysResponse;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.server.TestNode;
+import sys.storage.raft.server.testing.EtcdClient;
 
 /** What the three commands do beyond the comparisons of {@link InspectionJudgeTest}. */
 @Tag("long")
 class InspectionCommandsTest {
 
   @Test
-  void onlyRootSeesTheKeys(@TempDir Path directory) throws Exception {
+  void aUserSeesAndUndoesOnlyTheChangesOfItsOwnKeys(@TempDir Path directory) throws Exception {
+    try (var store = new InspectedStore(directory, 1)) {
+      store.addUser("team", "/a/", "/team/");
+      long before = store.put("/team/k", "right");
+      store.fill("/private/", 6);
+      store.put("/a/k", "v");
+      long last = store.put("/team/k", "wrong");
+      store.run("quota /private/ --keys=1000");
+      store.run("quota /team/ --keys=1000");
+      String team = " --user=team:secret";
+
+      for (String command :
+          List.of("changes /private/", "rewind /private/ --revision=1", "quota /team/ --remove")) {
+        var refused = store.run(command + team);
+        assertThat(refused.exitCode()).as(command).isEqualTo(1);
+        assertThat(refused.err()).contains("permission denied");
+      }
+      assertThat(store.run("changes /" + team).out())
+          .contains("/a/k", "/team/k")
+          .doesNotContain("private");
+      assertThat(store.run("quota" + team).out()).contains("/team/").doesNotContain("private");
+      var pages = InspectionGrpc.newBlockingStub(store.as("team"));
+      KeysRequest.Builder all = KeysRequest.newBuilder().setRevision(last);
+      KeysResponse first = pages.keys(all.build());
+      KeysResponse second = pages.keys(all.setAfter(first.getResumeAfter()).build());
+      assertThat(first.toString() + second).contains("/a/k", "/team/k").doesNotContain("private");
+      assertThat(second.getResumeAfter().isEmpty()).isTrue();
+
+      var undone =
+          store.run("rewind --undo=%d-%d --apply --yes%s".formatted(before + 1, last, team));
+      assertThat(undone.exitCode()).as(undone.err()).isZero();
+      assertThat(store.get(EtcdClient.bytes("/team/")).getKvs(0).getValue().toStringUtf8())
+          .isEqualTo("right");
+      assertThat(store.get(EtcdClient.bytes("/a/")).getCount()).isZero();
+      assertThat(store.get(EtcdClient.bytes("/private/")).getCount()).isEqualTo(600);
+    }
+  }
+
+  @Test
+  void onlyRootSeesTheUsage(@TempDir Path directory) throws Exception {
     try (var store = new InspectedStore(directory, 1)) {
       store.put("/private/k", "confidential");
-      for (String command : List.of("usage", "changes /", "rewind / --revision=1")) {
-        var refused = store.run(command + " --user=orders:secret");
-        assertThat(refused.exitCode()).isEqualTo(1);
-        assertThat(refused.out()).isEmpty();
-        assertThat(refused.err()).contains("role root");
-      }
+      var refused = store.run("usage --user=orders:secret");
+      assertThat(refused.exitCode()).isEqualTo(1);
+      assertThat(refused.out()).isEmpty();
+      assertThat(refused.err()).contains("role root");
       for (String user : List.of("orders", "root")) {
         var request =
             HttpRequest.newBuilder(store.cluster.leader().api().resolve("/usage?prefix="))

@@ -57,7 +57,7 @@ final class EtcdAccessOptions {
       names = "--user",
       paramLabel = "NAME[:PASSWORD]",
       description =
-          "A user with the role root. If no flag gives the password, it comes from "
+          "The user, who usually needs the role root. If no flag gives the password, it comes from "
               + PASSWORD_VARIABLE
               + " or a prompt.")
   private Optional<String> user = Optional.empty();

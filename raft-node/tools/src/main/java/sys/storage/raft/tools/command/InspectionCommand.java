@@ -23,7 +23,7 @@ import sys.storage.raft.engine.admin.problem.Printable;
     exitCodeListHeading = "%nExit codes:%n",
     footer = {
       "",
-      "The command connects as etcdctl does: with these flags or the ETCDCTL_ variables, and by default to 127.0.0.1:2379. With authentication, it needs the role root. In a prefix and in the output, \\xNN stands for a byte."
+      "The command connects as etcdctl does: with these flags or the ETCDCTL_ variables, and by default to 127.0.0.1:2379. A user without the role root sees and rewinds only its own keys, and can neither get the usage nor set a quota. In a prefix and in the output, \\xNN stands for a byte."
     })
 public abstract class InspectionCommand implements Callable<Integer> {
   private static final List<String> NAMES = List.of("usage", "changes", "rewind", "quota");

@@ -41,7 +41,7 @@ public record Comparison(long present, List<KeySelection.Part> empty, List<Strin
       RewindPlan plan,
       Listener listener)
       throws IOException, InterruptedException {
-    long present = newestRevision(live.store());
+    long present = newestRevision(live.store(), request.keys().parts().getFirst().start());
     var quotas = new QuotaForecast(live.store());
     Optional<ChosenChanges> chosen = request.chosen();
     if (chosen.isPresent()) {
@@ -78,8 +78,9 @@ public record Comparison(long present, List<KeySelection.Part> empty, List<Strin
   }
 
   /** A linearizable read, so that the comparison includes every acknowledged write. */
-  private static long newestRevision(StoreCalls store) throws IOException, InterruptedException {
-    var anyKey = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("/")).setCountOnly(true);
+  private static long newestRevision(StoreCalls store, ByteString readableKey)
+      throws IOException, InterruptedException {
+    var anyKey = RangeRequest.newBuilder().setKey(readableKey).setCountOnly(true);
     return store.call(KVGrpc.getRangeMethod(), anyKey.build()).getHeader().getRevision();
   }
 }

@@ -1,10 +1,14 @@
 package sys.storage.raft.engine.admin.inspection;
 
+import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
+import sys.storage.raft.engine.state.auth.ReadableRanges;
 import sys.storage.raft.engine.state.command.EtcdFailure;
 import sys.storage.raft.engine.state.command.Key;
 import sys.storage.raft.engine.state.command.KeyRange;
@@ -46,35 +50,62 @@ public final class Pages {
     return UnsafeByteOperations.unsafeWrap(version.value().bytes());
   }
 
-  public static KeysResponse keys(ReadableKeys state, KeysRequest request) throws EtcdFailure {
-    OptionalLong revision = OptionalLong.of(EtcdRevisions.fromEtcd(request.getRevision()));
-    Keyspace.Slice slice =
-        EtcdRangeReader.found(
-            state.slice(
-                range(request.getPrefix()), key(request.getAfter()), revision, Integer.MAX_VALUE));
-    var page = KeysResponse.newBuilder();
-    for (KeyValue version : slice.items()) {
-      page.addKeysBuilder()
-          .setKey(bytes(version.key()))
-          .setValue(value(version))
-          .setLease(version.lease())
-          .setModRevision(EtcdRevisions.toEtcd(version.modRevision()));
+  /** A reader that may see none of a prefix is refused, so that it does not take it for empty. */
+  private static KeyRange range(ByteString prefix, ReadableRanges readable) throws EtcdFailure {
+    KeyRange range = range(prefix);
+    if (!readable.overlaps(range)) {
+      throw new EtcdFailure(EtcdFailure.Reason.PERMISSION_DENIED);
     }
-    slice.resumeAfter().map(Pages::bytes).ifPresent(page::setResumeAfter);
+    return range;
+  }
+
+  /** Reads only where the caller may, because the key at which a page ends is shown too. */
+  public static KeysResponse keys(ReadableKeys state, KeysRequest request, ReadableRanges readable)
+      throws EtcdFailure {
+    OptionalLong revision = OptionalLong.of(EtcdRevisions.fromEtcd(request.getRevision()));
+    KeyRange range = range(request.getPrefix(), readable);
+    Optional<Key> from =
+        Stream.concat(range.from().stream(), key(request.getAfter()).map(Key::next).stream())
+            .max(Comparator.naturalOrder());
+    Optional<KeyRange> part = readable.firstPartOf(new KeyRange(from, range.to()));
+    var page = KeysResponse.newBuilder();
+    while (part.isPresent()) {
+      Keyspace.Slice slice =
+          EtcdRangeReader.found(
+              state.slice(part.get(), Optional.empty(), revision, Integer.MAX_VALUE));
+      for (KeyValue version : slice.items()) {
+        page.addKeysBuilder()
+            .setKey(bytes(version.key()))
+            .setValue(value(version))
+            .setLease(version.lease())
+            .setModRevision(EtcdRevisions.toEtcd(version.modRevision()));
+      }
+      part =
+          part.get()
+              .to()
+              .flatMap(end -> readable.firstPartOf(new KeyRange(Optional.of(end), range.to())));
+      if (slice.resumeAfter().isPresent() || (part.isPresent() && !slice.items().isEmpty())) {
+        Key last = slice.resumeAfter().orElseGet(() -> slice.items().getLast().key());
+        return page.setResumeAfter(bytes(last)).build();
+      }
+    }
     return page.build();
   }
 
   /** Returns changes without times and users, which the history does not hold. */
   public static ChangesResponse.Builder changes(
-      ReadableChanges state, ChangesRequest request, HistoryPins.Pin pin) throws EtcdFailure {
+      ReadableChanges state, ChangesRequest request, HistoryPins.Pin pin, ReadableRanges readable)
+      throws EtcdFailure {
     var from =
         new ChangePosition(EtcdRevisions.fromEtcd(request.getRevision()), request.getOffset());
-    if (!(state.changes(range(request.getPrefix()), from, PAGE_BYTES, request.getValues(), pin)
+    if (!(state.changes(
+            range(request.getPrefix(), readable), from, PAGE_BYTES, request.getValues(), pin)
         instanceof ChangesResult.Events(List<ChangeEvent> events, ChangePosition next))) {
       throw new EtcdFailure(EtcdFailure.Reason.COMPACTED);
     }
     var page = ChangesResponse.newBuilder();
-    for (ChangeEvent event : events) {
+    for (ChangeEvent event :
+        Iterables.filter(events, it -> readable.overlaps(KeyRange.of(it.key())))) {
       KeyChange.Builder change =
           page.addChangesBuilder()
               .setRevision(EtcdRevisions.toEtcd(event.revision()))

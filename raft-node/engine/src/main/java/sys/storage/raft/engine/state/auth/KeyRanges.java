@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import sys.storage.raft.engine.state.command.Key;
+import sys.storage.raft.engine.state.command.KeyRange;
 
 /** A set of keys, kept as ranges that neither overlap nor touch. */
 final class KeyRanges {
@@ -68,6 +70,23 @@ final class KeyRanges {
     Map.Entry<ByteString, Optional<ByteString>> found = ranges.floorEntry(key);
     return found != null
         && (found.getValue().isEmpty() || (to.isPresent() && reaches(found.getValue(), to.get())));
+  }
+
+  /** Returns the first part of a range that the set contains. */
+  Optional<KeyRange> firstPartOf(KeyRange range) {
+    ByteString from = range.from().map(key -> ByteString.copyFrom(key.bytes())).orElse(ZERO);
+    ByteString start = cover(from, ByteString.EMPTY) ? from : ranges.higherKey(from);
+    if (start == null) {
+      return Optional.empty();
+    }
+    Optional<Key> end =
+        endBehind(start).map(KeyRanges::bound).filter(range::endsBehind).or(range::to);
+    return Optional.of(new KeyRange(Optional.of(bound(start)), end)).filter(it -> !it.isEmpty());
+  }
+
+  /** Cutting a bound behind the longest key changes no comparison with a key. */
+  private static Key bound(ByteString bytes) {
+    return Key.bound(bytes.substring(0, Math.min(bytes.size(), Key.MAX_BYTES + 1)).toByteArray());
   }
 
   /**

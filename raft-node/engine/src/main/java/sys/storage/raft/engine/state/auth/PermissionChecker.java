@@ -205,6 +205,13 @@ public final class PermissionChecker {
     }
   }
 
+  /** Returns which keys a caller may read. */
+  public ReadableRanges readableBy(Caller caller) throws EtcdFailure {
+    return ranges(Use.READ, caller)
+        .<ReadableRanges>map(it -> it::firstPartOf)
+        .orElse(ReadableRanges.ALL);
+  }
+
   /** Returns the keys that a caller may use, or an empty optional if the caller is unrestricted. */
   private Optional<KeyRanges> ranges(Use use, Caller caller) throws EtcdFailure {
     if (mayDoAll(caller)) {
