@@ -86,6 +86,10 @@ rules:
   - apiGroups: [""]
     resources: [events]
     verbs: [create, list]
+  # To match the labels in a cluster's spec.grants.
+  - apiGroups: [""]
+    resources: [namespaces]
+    verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

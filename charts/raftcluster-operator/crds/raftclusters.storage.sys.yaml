@@ -700,6 +700,66 @@ spec:
                   rule: "self.all(e, e.name != 'RAFT_FAULT_INJECTION' || !has(e.value) || e.value in ['true', 'false'])"
                 - message: RAFT_HISTORY_REVISIONS in env is not a number from 0 to 10000000
                   rule: "self.all(e, e.name != 'RAFT_HISTORY_REVISIONS' || !has(e.value) || (int(e.value) >= 0 && int(e.value) <= 10000000))"
+              grants:
+                description: "Other namespaces that may have RaftUsers of this cluster, and the keys that they get. The first grant that matches a namespace applies. The cluster must require a login"
+                items:
+                  properties:
+                    namespaceLabels:
+                      additionalProperties:
+                        type: string
+                      description: Labels that a namespace must all have. Whoever may label a namespace can get this grant
+                      type: object
+                      x-kubernetes-validations:
+                      - message: namespaceLabels needs at least one label
+                        rule: size(self) > 0
+                      - message: namespaceLabels needs at least one label
+                        rule: size(self) > 0
+                    namespaces:
+                      description: Names of the namespaces
+                      items:
+                        type: string
+                      maxItems: 1000
+                      minItems: 1
+                      type: array
+                    prefix:
+                      default: "teams/{namespace}/"
+                      description: "The beginning of the keys that a namespace may read and write. It ends with a slash, and may contain {namespace} once"
+                      maxLength: 256
+                      type: string
+                      x-kubernetes-validations:
+                      - message: "the prefix must end with a slash, and may contain {namespace} once"
+                        rule: "self.matches('^[^{}]*([{]namespace[}])?[^{}]*/$')"
+                      - message: "the prefix must end with a slash, and may contain {namespace} once"
+                        rule: "self.matches('^[^{}]*([{]namespace[}])?[^{}]*/$')"
+                    quota:
+                      description: "Limits what the prefix holds, for all users together"
+                      properties:
+                        bytes:
+                          description: "The most bytes of keys and values together, such as 100Mi or 500MB"
+                          pattern: "^(0{0,14}[1-9][0-9]{0,14}([.][0-9]{1,9})?|0[.]0{0,8}[1-9][0-9]{0,8}) ?([kKmMgGtT][iI]?)?[bB]?$"
+                          type: string
+                        keys:
+                          description: The most keys
+                          minimum: 1.0
+                          type: integer
+                      type: object
+                    readPrefixes:
+                      description: Further prefixes that it may read. Each ends with a slash
+                      items:
+                        type: string
+                      maxItems: 15
+                      type: array
+                      x-kubernetes-validations:
+                      - message: each prefix must end with a slash
+                        rule: "self.all(p, p.endsWith('/'))"
+                      - message: each prefix must end with a slash
+                        rule: "self.all(p, p.endsWith('/'))"
+                  type: object
+                  x-kubernetes-validations:
+                  - message: a grant needs either namespaces or namespaceLabels
+                    rule: has(self.namespaces) != has(self.namespaceLabels)
+                maxItems: 64
+                type: array
               healing:
                 description: "Lets the operator replace a member whose Kubernetes node stays down, and move voters out of a node or zone that holds a majority. Off if unset. A member whose volume was deleted, or was local to a deleted node, is replaced in any case"
                 properties:

@@ -40,9 +40,14 @@ spec:
           spec:
             properties:
               cluster:
-                description: "Name of the RaftCluster, in the same namespace. If you change it, the user leaves the former cluster"
+                description: "Name of the RaftCluster. If you change it, the user leaves the former cluster"
                 maxLength: 40
                 minLength: 1
+                pattern: "^[a-z0-9][-a-z0-9]*$"
+                type: string
+              clusterNamespace:
+                description: "Namespace of the RaftCluster, if that is another one. The cluster must have a grant for this user's namespace"
+                maxLength: 63
                 pattern: "^[a-z0-9][-a-z0-9]*$"
                 type: string
               login:
@@ -70,7 +75,7 @@ spec:
                 - name
                 type: object
               prefixes:
-                description: The keys that the user may use
+                description: "The keys that the user may use. With clusterNamespace, they must lie within the grant, and a user without prefixes gets all that is granted"
                 items:
                   properties:
                     access:
@@ -110,15 +115,20 @@ spec:
               secretAnnotations:
                 additionalProperties:
                   type: string
-                description: "Annotations for the user's Secret, for example for a tool that copies it to another namespace"
+                description: "Annotations for the user's Secret, for example for a tool that restarts pods when it changes"
                 type: object
             required:
             - cluster
-            - prefixes
             type: object
             x-kubernetes-validations:
             - message: "passwordSecret needs login: password"
               rule: self.login == 'password' || !has(self.passwordSecret)
+            - fieldPath: .prefixes
+              message: "list the user's prefixes, or set clusterNamespace to get those that a cluster in another namespace grants"
+              rule: has(self.prefixes) || has(self.clusterNamespace)
+            - fieldPath: .prefixes
+              message: "with clusterNamespace, a user has at most 16 prefixes, and the cluster's grant sets the quota"
+              rule: "!has(self.clusterNamespace) || !has(self.prefixes) || (size(self.prefixes) <= 16 && self.prefixes.all(p, !has(p.quota)))"
           status:
             default:
               observedGeneration: -1

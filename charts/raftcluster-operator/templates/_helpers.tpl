@@ -79,4 +79,8 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 - apiGroups: [""]
   resources: [events]
   verbs: [create, list]
+# To match the labels in a cluster's spec.grants.
+- apiGroups: [""]
+  resources: [namespaces]
+  verbs: [get]
 {{- end }}

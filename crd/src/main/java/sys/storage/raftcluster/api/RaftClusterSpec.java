@@ -316,7 +316,12 @@ public record RaftClusterSpec(
             value = "self in ['closed', 'open']",
             messageExpression = "'access ' + self + ' is unknown: use closed or open'")
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        String access) {
+        String access,
+    @JsonPropertyDescription(
+            "Other namespaces that may have RaftUsers of this cluster, and the keys that they get. The first grant that matches a namespace applies. The cluster must require a login")
+        @Size(max = 64)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<GrantSpec> grants) {
 
   /** Variables of a node's container that only the operator sets. */
   public static final String RESERVED_NAMES =
@@ -361,6 +366,7 @@ public record RaftClusterSpec(
     historyRetention = historyRetention == null ? "" : historyRetention;
     clientService = clientService == null ? ClientServiceSpec.DEFAULTS : clientService;
     access = access == null ? "" : access;
+    grants = grants == null ? List.of() : List.copyOf(grants);
     auth = auth == null ? AuthSpec.NONE : auth;
     watchProgressNotifyInterval =
         watchProgressNotifyInterval == null ? "" : watchProgressNotifyInterval;

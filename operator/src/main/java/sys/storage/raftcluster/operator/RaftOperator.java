@@ -54,6 +54,7 @@ import sys.storage.raftcluster.operator.process.turns.Turns;
 import sys.storage.raftcluster.operator.process.watch.Informers;
 import sys.storage.raftcluster.operator.process.watch.Watched;
 import sys.storage.raftcluster.operator.users.ClusterAccessReconciler;
+import sys.storage.raftcluster.operator.users.GrantWarnings;
 import sys.storage.raftcluster.operator.users.RaftUserReconciler;
 import sys.storage.raftcluster.operator.users.UserStores;
 
@@ -248,11 +249,23 @@ public final class RaftOperator implements AutoCloseable {
 
   private void manageUsers() {
     var users = new Watched<>(RaftUserReconciler::clusterOf);
-    var access = new ClusterAccessReconciler(client, users, clusters, userStores, turns);
+    var warnings =
+        new GrantWarnings(
+            new ApiServerWrites(client, Clock.systemUTC())::publishAbout, Clock.systemUTC());
+    var access =
+        new ClusterAccessReconciler(
+            client, users, clusters, options.namespaces(), warnings, userStores, turns);
     users.onChange(access::checkLeft);
     register(
         new RaftUserReconciler(
-            client, users, clusters, userStores, turns, access::checkLeft, Clock.systemUTC()),
+            client,
+            users,
+            clusters,
+            options.namespaces(),
+            userStores,
+            turns,
+            access::wake,
+            Clock.systemUTC()),
         RaftUserReconciler.NAME,
         users::newStore,
         _ -> {});

@@ -22,9 +22,14 @@ final class Obstacle extends Exception {
     String text = String.valueOf(getMessage());
     return switch (reason) {
       case UNREADABLE -> new SpecState.Blocked(reason, text, Duration.ZERO, false);
-      case USER_REFUSED, SECRET_REFUSED ->
+      case USER_REFUSED, SECRET_REFUSED, TOO_MANY_USERS ->
           new SpecState.Blocked(reason, text, Duration.ofSeconds(30), false);
-      case NO_CLUSTER, CERTIFICATES_OFF, PASSWORD_UNUSABLE ->
+      case NO_CLUSTER,
+          NOT_GRANTED,
+          LOGINS_OFF,
+          OUTSIDE_GRANT,
+          CERTIFICATES_OFF,
+          PASSWORD_UNUSABLE ->
           new SpecState.Blocked(reason, text, Duration.ofMinutes(2), false);
       case WAITING_FOR_MEMBER_FILES ->
           new SpecState.Blocked(reason, text, Duration.ofMinutes(10), false);

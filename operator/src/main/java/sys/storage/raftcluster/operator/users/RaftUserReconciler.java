@@ -13,6 +13,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,7 @@ public final class RaftUserReconciler implements Reconciler<RaftUser> {
   private final KubernetesClient client;
   private final Cached<RaftUser> users;
   private final Cached<RaftCluster> clusters;
+  private final Set<String> watched;
   private final UserStores stores;
   private final Turns turns;
   private final Consumer<RaftUser> leftBehind;
@@ -62,12 +64,14 @@ public final class RaftUserReconciler implements Reconciler<RaftUser> {
   /**
    * Creates the controller.
    *
-   * @param leftBehind is told of a user whose resource changed while the pass declared it
+   * @param watched the namespaces that the operator watches; empty for all
+   * @param leftBehind is told of a user whose resource or grant changed while the pass declared it
    */
   public RaftUserReconciler(
       KubernetesClient client,
       Cached<RaftUser> users,
       Cached<RaftCluster> clusters,
+      Set<String> watched,
       UserStores stores,
       Turns turns,
       Consumer<RaftUser> leftBehind,
@@ -75,15 +79,20 @@ public final class RaftUserReconciler implements Reconciler<RaftUser> {
     this.client = client;
     this.users = users;
     this.clusters = clusters;
+    this.watched = watched;
     this.stores = stores;
     this.turns = turns;
     this.leftBehind = leftBehind;
     this.clock = clock;
   }
 
-  /** Returns the cluster that a user names, even if its spec cannot be read. */
+  /**
+   * Returns the cluster that a user names, even if its spec cannot be read. A guest's has a
+   * namespace.
+   */
   public static String clusterOf(RaftUser user) {
-    return user.getSpec() == null ? "" : user.getSpec().cluster();
+    ClusterName cluster = ClusterName.of(user);
+    return UserName.of(user).isGuest() ? cluster.toString() : cluster.name();
   }
 
   @Override
@@ -109,10 +118,15 @@ public final class RaftUserReconciler implements Reconciler<RaftUser> {
     RaftUser user = current.get();
     Optional<UserPass.Result> result;
     try {
+      RaftCluster cluster = namedCluster(user);
+      AdmittedUser admitted = AdmittedUser.of(user, new Grants(client, cluster, watched), users);
       result =
-          storeOf(user)
+          storeOf(cluster)
               .map(store ->
-                  new UserPass(client, user, store).run(stores, passwords, clock.instant()));
+                  new UserPass(client, admitted, store).run(stores, passwords, clock.instant()));
+      if (admitted.grant().isPresent() && hasChanged(cluster)) {
+        leftBehind.accept(user);
+      }
     } catch (Obstacle obstacle) {
       result = Optional.of(new UserPass.Result(obstacle.state(), existingSecret(user), List.of()));
     }
@@ -145,23 +159,45 @@ public final class RaftUserReconciler implements Reconciler<RaftUser> {
     return user.getStatus() == null ? List.of() : user.getStatus().conditions();
   }
 
-  /** Returns empty while the operator is behind with the cluster, which says nothing about it. */
-  private Optional<UserStore> storeOf(RaftUser user) throws Obstacle {
+  private Optional<RaftCluster> find(ClusterName name) {
+    return clusters.get(name.namespace(), name.name()).filter(it -> !it.isMarkedForDeletion());
+  }
+
+  private boolean hasChanged(RaftCluster cluster) {
+    return find(ClusterName.of(cluster))
+        .filter(
+            it -> it.getMetadata().getGeneration().equals(cluster.getMetadata().getGeneration()))
+        .isEmpty();
+  }
+
+  private RaftCluster namedCluster(RaftUser user) throws Obstacle {
     firstPass.compareAndSet(null, clock.instant());
     Optional<String> unreadable = Unreadable.why(user);
     if (unreadable.isPresent()) {
       throw new Obstacle(UserReason.UNREADABLE, unreadable.get());
     }
-    String name = user.getSpec().cluster();
-    RaftCluster cluster =
-        clusters
-            .get(user.getMetadata().getNamespace(), name)
-            .filter(it -> !it.isMarkedForDeletion())
-            .orElseThrow(() ->
-                new Obstacle(
-                    UserReason.NO_CLUSTER,
-                    "there is no RaftCluster %s: create it, or correct spec.cluster"
-                        .formatted(name)));
+    return find(ClusterName.of(user)).orElseThrow(() -> noCluster(user));
+  }
+
+  private Obstacle noCluster(RaftUser user) {
+    ClusterName name = ClusterName.of(user);
+    if (!Grants.isWatched(name.namespace(), watched)) {
+      return new Obstacle(
+          UserReason.NOT_GRANTED,
+          "the operator does not watch the namespace %s: ask its administrator to add it"
+              .formatted(name.namespace()));
+    }
+    return UserName.of(user).isGuest()
+        ? AdmittedUser.notGranted(user)
+        : new Obstacle(
+            UserReason.NO_CLUSTER,
+            "there is no RaftCluster %s: create it, or correct spec.cluster"
+                .formatted(name.name()));
+  }
+
+  /** Returns empty while the operator is behind with the cluster, which says nothing about it. */
+  private Optional<UserStore> storeOf(RaftCluster cluster) throws Obstacle {
+    String name = cluster.getMetadata().getName();
     if (cluster.getSpec().replicas() == 0 && Unreadable.why(cluster).isEmpty()) {
       throw new Obstacle(
           UserReason.CLUSTER_INACTIVE, "the RaftCluster %s is hibernated".formatted(name));

@@ -21,20 +21,26 @@ import sys.storage.raftcluster.operator.workload.Drift;
  */
 final class UserPass {
   private final KubernetesClient client;
+  private final AdmittedUser admitted;
   private final RaftUser user;
   private final UserStore store;
   private final UserSecret secret;
-  private final KeptPasswords kept;
+
+  /** Empty for a guest, whose Secret outlasts the cluster's namespace anyway. */
+  private final Optional<KeptPasswords> kept;
 
   /** What the status is derived from. The Secret's name is empty if the user has none. */
   record Result(SpecState state, String secretName, List<QuotaStatus> quotas) {}
 
-  UserPass(KubernetesClient client, RaftUser user, UserStore store) {
+  UserPass(KubernetesClient client, AdmittedUser admitted, UserStore store) {
     this.client = client;
-    this.user = user;
+    this.admitted = admitted;
+    this.user = admitted.user();
     this.store = store;
     this.secret = new UserSecret(user);
-    this.kept = new KeptPasswords(client, store.cluster());
+    this.kept =
+        Optional.of(new KeptPasswords(client, store.cluster()))
+            .filter(_ -> admitted.grant().isEmpty());
   }
 
   Result run(UserStores stores, DrawnPasswords passwords, Instant now) {
@@ -51,8 +57,8 @@ final class UserPass {
     return seen.own()
         .orAddTo(ignored)
         .filter(Optional::isEmpty)
-        .flatMap(
-            _ -> Attempt.of(() -> kept.inherited(user.getMetadata().getName())).orAddTo(ignored))
+        .flatMap(_ ->
+            Attempt.of(() -> kept.flatMap(it -> it.inherited(admitted.name()))).orAddTo(ignored))
         .flatMap(it -> it);
   }
 
@@ -79,9 +85,10 @@ final class UserPass {
     if (plan.own().isPresent() || obstacles.isEmpty()) {
       Secret wanted =
           declared.isPresent()
-              ? secret.build(store, plan.password(), plan.certificate())
+              ? secret.build(store, admitted, plan.password(), plan.certificate())
               : secret.build(
                   store,
+                  admitted,
                   plan.oldPassword(),
                   plan.interimCertificate().filter(_ -> !isNameTaken(obstacles.getLast())));
       written =
@@ -96,6 +103,7 @@ final class UserPass {
     if (!written || declared.isEmpty()) {
       unwritten.run();
     }
+    admitted.outsideGrant().ifPresent(obstacles::add);
     declared
         .flatMap(UsersApi.Declared::refusedQuota)
         .ifPresent(why -> obstacles.add(new Obstacle(UserReason.QUOTA_REFUSED, why)));
@@ -107,20 +115,20 @@ final class UserPass {
 
   private UsersApi.Declared declare(UserPlanner.Plan plan) throws Obstacle {
     if (!UserPlanner.usesPassword(user)) {
-      return store.declare(user, Optional.of(""));
+      return store.declare(admitted, Optional.of(""));
     }
-    UsersApi.Declared declared = store.declare(user, plan.password().map(Password::text));
+    UsersApi.Declared declared = store.declare(admitted, plan.password().map(Password::text));
     // Without any password, a certificate would log in. This one is not stored anywhere else.
     return declared.hasPassword()
         ? declared
-        : store.declare(user, Optional.of(LoginEntries.drawPassword()));
+        : store.declare(admitted, Optional.of(LoginEntries.drawPassword()));
   }
 
   /** After other refusals an earlier spec stays in effect, and its certificate with it. */
   private boolean isNameTaken(Obstacle ofStore) {
     try {
       return ofStore.state().reason() == UserReason.USER_REFUSED
-          && !store.ownUsers().containsKey(user.getMetadata().getName());
+          && !store.ownUsers().containsKey(admitted.name());
     } catch (Obstacle _) {
       return false; // The next pass asks again.
     }
@@ -130,7 +138,7 @@ final class UserPass {
     if (found.isEmpty() || Drift.between(wanted, found.get()).isPresent()) {
       password
           .filter(it -> !it.given())
-          .ifPresent(it -> kept.keep(user.getMetadata().getName(), it.text()));
+          .ifPresent(it -> kept.ifPresent(all -> all.keep(admitted.name(), it.text())));
     }
     OwnedObjects.keep(client, wanted, found);
     return wanted;
@@ -139,7 +147,13 @@ final class UserPass {
   private SpecState ready(UsersApi.Declared declared) {
     return declared.authEnabled()
         ? new SpecState.InEffect(
-            UserReason.LOGIN_WORKS, "the user can log in with the Secret " + secret.name())
+            UserReason.LOGIN_WORKS,
+            "the user can log in with the Secret "
+                + secret.name()
+                + admitted
+                    .grant()
+                    .map(it -> ". This namespace may use " + it.describe())
+                    .orElse(""))
         : new SpecState.InEffect(
             UserReason.NOT_ENFORCED,
             "authentication is off, so nothing is enforced except quotas, and any client can use any key: set spec.access: closed in the RaftCluster, or spec.auth if it requires client certificates");

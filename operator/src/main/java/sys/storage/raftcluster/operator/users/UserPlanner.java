@@ -156,7 +156,7 @@ record UserPlanner(ObservedUser seen) {
    */
   private X500Principal subject() {
     return new X500Principal(
-        (usesPassword(seen.user()) ? "OU=" : "CN=") + seen.user().getMetadata().getName());
+        (usesPassword(seen.user()) ? "OU=" : "CN=") + UserName.of(seen.user()).inStore());
   }
 
   private static List<X509Certificate> trustedByAll(List<UsersApi.ClientTrust> members) {

@@ -16,6 +16,7 @@ import sys.storage.raftcluster.operator.tls.MemberKeyMaterial;
 import sys.storage.raftcluster.operator.users.login.LoginEntries;
 import sys.storage.raftcluster.operator.workload.ClaimOwner;
 import sys.storage.raftcluster.operator.workload.Digest;
+import sys.storage.raftcluster.operator.workload.SecretTexts;
 
 /** The Secret from which an application takes everything that it needs to connect. */
 record UserSecret(RaftUser user) {
@@ -43,11 +44,14 @@ record UserSecret(RaftUser user) {
   }
 
   Secret build(
-      UserStore store, Optional<Password> password, Optional<MemberKeyMaterial> certificate) {
+      UserStore store,
+      AdmittedUser admitted,
+      Optional<Password> password,
+      Optional<MemberKeyMaterial> certificate) {
     SortedMap<String, String> texts =
         new LoginEntries(
                 ClientEndpoint.of(store.cluster(), store.seen()),
-                user.getMetadata().getName(),
+                admitted.name(),
                 password.map(Password::text),
                 store
                     .seen()
@@ -58,6 +62,7 @@ record UserSecret(RaftUser user) {
                     .filter(_ -> ClientEndpoint.usesTls(store.seen())),
                 certificate)
             .data();
+    admitted.grant().ifPresent(it -> texts.put("prefix", SecretTexts.encode(it.prefix())));
     return new SecretBuilder()
         .withMetadata(metadata(store, texts.keySet(), password.filter(Password::given).isPresent()))
         .withType("Opaque")

@@ -15,52 +15,96 @@ import sys.storage.raft.client.settings.Sizes;
 import sys.storage.raftcluster.api.PrefixSpec;
 import sys.storage.raftcluster.api.Protection;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.api.RaftUser;
 import sys.storage.raftcluster.operator.pass.act.OperatorEpoch;
 import sys.storage.raftcluster.operator.pass.observe.AdminClients;
 import sys.storage.raftcluster.operator.pass.observe.Observation;
 import sys.storage.raftcluster.operator.pass.observe.ObservedPod;
 import sys.storage.raftcluster.operator.pass.reason.UserReason;
+import sys.storage.raftcluster.operator.users.login.LoginEntries;
 
 /** The admin calls for the users of one cluster. */
 record UserStore(RaftCluster cluster, Observation seen, AdminClients nodes, OperatorEpoch epoch) {
+  /**
+   * Each quota belongs to a user. That of a grant outlasts the guests, so it has a user of its own,
+   * whose name is this text and the prefix, and who cannot log in.
+   */
+  static final String QUOTA_HOLDER = "quota:";
+
   /**
    * Makes the store's user match the resource, and returns once the cluster serves it.
    *
    * @param password as in {@link AdminRequest.DeclareUser}
    */
-  UsersApi.Declared declare(RaftUser user, Optional<String> password) throws Obstacle {
-    NodeStatus leader = leader();
-    UsersApi.Declared declared =
-        require(
-            at(leader)
-                .declareUser(
-                    new AdminRequest.DeclareUser(
-                        leader.clusterId().orElseThrow(),
-                        operatorEpoch(leader),
-                        user.getMetadata().getName(),
-                        ownerPrefix(leader) + user.getMetadata().getUid(),
-                        password,
-                        user.getSpec().prefixes().stream().map(UserStore::prefix).toList(),
-                        Optional.of(true))));
+  UsersApi.Declared declare(AdmittedUser user, Optional<String> password) throws Obstacle {
+    // The quota comes first, so that a guest never writes without it.
+    Optional<Grant> limited = user.grant().filter(Grant::hasQuota);
+    Optional<UsersApi.Declared> quota =
+        limited.isPresent() ? Optional.of(declareQuota(limited.get())) : Optional.empty();
+    UsersApi.Declared declared = declare(user.name(), user.mark(), password, user.prefixes());
     if (Protection.of(cluster).auth().asked() && !declared.authEnabled()) {
       throw waiting("it has not enabled authentication yet");
     }
     if (seen.pods().values().stream().noneMatch(ObservedPod::ready)) {
       throw waiting("none of its members is ready");
     }
-    return declared;
+    return quota.map(it -> withQuotaOf(it, declared)).orElse(declared);
+  }
+
+  /** The store's reason for a refusal could name another user. */
+  private static UsersApi.Declared withQuotaOf(UsersApi.Declared holder, UsersApi.Declared user) {
+    return new UsersApi.Declared(
+        user.alreadyDone(),
+        user.authEnabled(),
+        holder.quotas(),
+        user.hasPassword(),
+        holder
+            .refusedQuota()
+            .map(_ -> "the quota of the grant cannot be set: tell the owner of the cluster"));
+  }
+
+  private UsersApi.Declared declareQuota(Grant grant) throws Obstacle {
+    String holder = QUOTA_HOLDER + grant.prefix();
+    var prefixes = List.of(new PrefixSpec(grant.prefix(), PrefixSpec.Access.READ, grant.quota()));
+    UsersApi.Declared declared = declare(holder, "grant", Optional.empty(), prefixes);
+    // Without any password, a certificate would log in. This one is not stored anywhere else.
+    return declared.hasPassword()
+        ? declared
+        : declare(holder, "grant", Optional.of(LoginEntries.drawPassword()), prefixes);
+  }
+
+  private UsersApi.Declared declare(
+      String name, String mark, Optional<String> password, List<PrefixSpec> prefixes)
+      throws Obstacle {
+    NodeStatus leader = leader();
+    return require(
+        at(leader)
+            .declareUser(
+                new AdminRequest.DeclareUser(
+                    leader.clusterId().orElseThrow(),
+                    operatorEpoch(leader),
+                    name,
+                    ownerPrefix(leader) + mark,
+                    password,
+                    prefixes.stream().map(UserStore::prefix).toList(),
+                    Optional.of(true))));
   }
 
   /**
    * Returns the owners of the declared users that need a RaftUser here, by name. A restored cluster
    * must not accept the original's logins, whereas a promoted standby takes over its applications.
+   * Guests always need a grant here.
    */
   Map<String, String> ownUsers() throws Obstacle {
     NodeStatus leader = leader();
     var owners = new TreeMap<>(require(at(leader).declaredUsers()).owners());
     if (promotions(leader) > 0 && !cluster.getSpec().restoreFrom().asked()) {
-      owners.values().removeIf(owner -> !owner.startsWith(ownerPrefix(leader)));
+      String namespace = cluster.getMetadata().getNamespace();
+      owners
+          .entrySet()
+          .removeIf(it ->
+              !it.getValue().startsWith(ownerPrefix(leader))
+                  && !it.getKey().startsWith(QUOTA_HOLDER)
+                  && !UserName.parse(it.getKey(), namespace).isGuest());
     }
     return owners;
   }

@@ -150,6 +150,24 @@ public final class EditedCluster {
     return api.find(clusters, "default", "demo");
   }
 
+  /** Creates one of our resources, or replaces its spec. */
+  void apply(String kind, String namespace, String name, String spec) {
+    ResourceType type = api.types().ofKind("storage.sys/v1", kind).orElseThrow();
+    ObjectNode wanted = BackupStore.yaml("{metadata: {name: %s}, spec: %s}".formatted(name, spec));
+    Optional<ObjectNode> found = api.find(type, namespace, name);
+    if (found.isEmpty()) {
+      api.create(type, namespace, wanted, WriteOptions.by("user"));
+    } else {
+      api.update(
+          type,
+          namespace,
+          name,
+          Part.MAIN,
+          found.get().deepCopy().set("spec", wanted.get("spec")),
+          WriteOptions.by("user"));
+    }
+  }
+
   /** Lets the controllers, the machine and the operator do one piece of work each. */
   public void pass() throws InterruptedException {
     passes++;

@@ -2,7 +2,6 @@ package sys.storage.raftcluster.operator.edits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -18,13 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import sys.storage.harness.kubernetes.api.ResourceApi.Part;
-import sys.storage.harness.kubernetes.api.WriteOptions;
-import sys.storage.harness.kubernetes.api.resource.ResourceType;
 import sys.storage.harness.kubernetes.api.resource.ResourceTypes;
 import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.raft.client.admin.UsersApi;
@@ -43,6 +40,7 @@ import sys.storage.raftcluster.operator.pass.loop.TestOperator;
 import sys.storage.raftcluster.operator.pass.observe.AdminClients;
 import sys.storage.raftcluster.operator.process.turns.Turns;
 import sys.storage.raftcluster.operator.users.ClusterAccessReconciler;
+import sys.storage.raftcluster.operator.users.GrantWarnings;
 import sys.storage.raftcluster.operator.users.RaftUserReconciler;
 import sys.storage.raftcluster.operator.users.UserStores;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
@@ -93,8 +91,16 @@ public final class UserStory implements AutoCloseable {
           Turns turns = TestOperator.turns();
           processes.add(
               new Controllers(
-                  new RaftUserReconciler(api, users, clusters, stores, turns, _ -> {}, clock),
-                  new ClusterAccessReconciler(api, users, clusters, stores, turns),
+                  new RaftUserReconciler(
+                      api, users, clusters, Set.of(), stores, turns, _ -> {}, clock),
+                  new ClusterAccessReconciler(
+                      api,
+                      users,
+                      clusters,
+                      Set.of(),
+                      new GrantWarnings((_, _) -> {}, clock),
+                      stores,
+                      turns),
                   clock));
         });
   }
@@ -149,8 +155,9 @@ public final class UserStory implements AutoCloseable {
 
     data.setQuota("prices/");
     String password = text("alice-raft-user", "password");
-    apply(
+    cluster.apply(
         "RaftUser",
+        "default",
         "alice",
         "{cluster: demo, prefixes: [{prefix: prices/, quota: {keys: 1}}, {prefix: 'b*', quota: {bytes: 500MB}}]}");
     secret("alice-raft-user").delete();
@@ -243,8 +250,9 @@ public final class UserStory implements AutoCloseable {
   }
 
   private void declare(String name, String login) {
-    apply(
+    cluster.apply(
         "RaftUser",
+        "default",
         name,
         "{cluster: demo, %s prefixes: [{prefix: %s/, access: %s, quota: {bytes: %s}}]}"
             .formatted(
@@ -255,33 +263,13 @@ public final class UserStory implements AutoCloseable {
   }
 
   private void applyCluster(int replicas) {
-    apply(
+    cluster.apply(
         "RaftCluster",
+        "default",
         "demo",
         "{replicas: %d, image: '%s', reconfig: {rateLimit: 1000/s, cooldownSeconds: 0}, tls: {selfSigned: true, clientCertificates: %s}}"
             .formatted(replicas, Machine.IMAGE, certificates));
     cluster.alignClock();
-  }
-
-  private void apply(String kind, String name, String spec) {
-    ResourceType type = cluster.api.types().ofKind("storage.sys/v1", kind).orElseThrow();
-    ObjectNode wanted = BackupStore.yaml("{metadata: {name: %s}, spec: %s}".formatted(name, spec));
-    if (cluster.api.find(type, "default", name).isEmpty()) {
-      cluster.api.create(type, "default", wanted, WriteOptions.by("user"));
-    } else {
-      cluster.api.update(
-          type,
-          "default",
-          name,
-          Part.MAIN,
-          cluster
-              .api
-              .find(type, "default", name)
-              .orElseThrow()
-              .deepCopy()
-              .set("spec", wanted.get("spec")),
-          WriteOptions.by("user"));
-    }
   }
 
   private void setSecret(String name, String password) {

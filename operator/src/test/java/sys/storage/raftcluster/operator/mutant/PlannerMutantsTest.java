@@ -104,6 +104,17 @@ class PlannerMutantsTest {
     kill(mutant, BackupSeed.class, new BackupSeed());
   }
 
+  static Stream<Mutant> grantMutants() {
+    return GrantMutants.all().stream();
+  }
+
+  @Tag("mutants")
+  @ParameterizedTest
+  @MethodSource("grantMutants")
+  void breaksTheGrantRuleThatItIsAbout(Mutant mutant) {
+    kill(mutant, GrantSeed.class, new GrantSeed());
+  }
+
   private static <T extends LongFunction<Map<String, String>>> void kill(
       Mutant mutant, Class<T> type, T intact) {
     LongFunction<Map<String, String>> world = MutantWorld.of(mutant, type, Replacements.class);

@@ -3,6 +3,8 @@ package sys.storage.raftcluster.operator.mutant;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import sys.storage.raft.client.admin.PromotionMode;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.core.configuration.Configuration;
@@ -39,5 +41,13 @@ public final class Replacements {
 
   public static PromotionMode automatic(ReplicaOfSpec spec) {
     return PromotionMode.AUTOMATIC;
+  }
+
+  public static boolean startsWithoutSlash(String asked, String granted) {
+    return asked.startsWith(granted.substring(0, granted.length() - 1));
+  }
+
+  public static Predicate<String> anyText(Pattern unnoticed) {
+    return text -> !text.isEmpty();
   }
 }

@@ -26,7 +26,7 @@ class PrefixWarningsTest {
             .toList();
     user.setSpec(
         new RaftUserSpec(
-            "demo", RaftUserSpec.Login.PASSWORD, PasswordSecret.NONE, specs, Map.of()));
+            "demo", "", RaftUserSpec.Login.PASSWORD, PasswordSecret.NONE, specs, Map.of()));
     return user;
   }
 

@@ -102,7 +102,8 @@ public final class Specs {
         spec.maxTxnOps(),
         spec.watchProgressNotifyInterval(),
         spec.metricsPort(),
-        spec.access());
+        spec.access(),
+        spec.grants());
   }
 
   /** In safe mode, without limits on the pace. */
@@ -161,6 +162,7 @@ public final class Specs {
         0,
         "",
         0,
-        Protection.OPEN);
+        Protection.OPEN,
+        List.of());
   }
 }

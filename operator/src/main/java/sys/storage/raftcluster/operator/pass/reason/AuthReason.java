@@ -35,6 +35,10 @@ public enum AuthReason implements Reason {
       "Closing",
       "The spec asks for a login or a certificate, but a member still serves clients without one.",
       ReportedIn.CLOSED),
+  GRANT_WITHOUT_EFFECT(
+      "GrantWithoutEffect",
+      "An entry of `spec.grants` cannot work, because the cluster requires no login, or the operator does not watch a namespace. The message says which.",
+      ReportedIn.EVENTS),
   ACCESS_UNKNOWN(
       "AccessUnknown", "No member answers, so the condition is `Unknown`.", ReportedIn.CLOSED);
 

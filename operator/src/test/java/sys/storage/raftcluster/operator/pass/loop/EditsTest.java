@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.kubernetes.api.resource.ResourceTypes;
 import sys.storage.raftcluster.operator.edits.BackupStory;
 import sys.storage.raftcluster.operator.edits.EditedCluster;
+import sys.storage.raftcluster.operator.edits.GrantStory;
 import sys.storage.raftcluster.operator.edits.Story;
 import sys.storage.raftcluster.operator.edits.UserStory;
 import sys.storage.raftcluster.operator.model.Broken;
@@ -139,6 +140,41 @@ class EditsTest {
     try (var story = new UserStory(volumes, types, SEED)) {
       story.begin();
       story.refuseASecret();
+    }
+  }
+
+  @Test
+  void noTeamReachesBeyondItsGrant(@TempDir Path volumes) throws Exception {
+    for (long seed = SEED; seed < SEED + Math.ceilDiv(SEQUENCES, 100); seed++) {
+      try (var story = new GrantStory(volumes, types, seed)) {
+        for (int chapter = 0; chapter < 20; chapter++) {
+          story.chapter();
+        }
+      } catch (RuntimeException | AssertionError e) {
+        throw new IllegalStateException(
+            "make suite NAME=test-edits SEED=%d SEQUENCES=1".formatted(seed), e);
+      }
+    }
+  }
+
+  @Test
+  void teamsKeepTheirPasswordsWhenTheClusterIsRestored(@TempDir Path volumes) throws Exception {
+    try (var story = new GrantStory(volumes, types, SEED)) {
+      story.loseAndRestoreTheCluster();
+    }
+  }
+
+  @Test
+  void aGrantForAnUnwatchedNamespaceIsReported(@TempDir Path volumes) throws Exception {
+    try (var story = new GrantStory(volumes, types, SEED)) {
+      story.watchOnlyOneTeam();
+    }
+  }
+
+  @Test
+  void aTeamCannotFillTheAccounts(@TempDir Path volumes) throws Exception {
+    try (var story = new GrantStory(volumes, types, SEED)) {
+      story.createTooManyUsers();
     }
   }
 
