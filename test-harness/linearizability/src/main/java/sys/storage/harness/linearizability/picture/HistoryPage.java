@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,11 +24,19 @@ import sys.storage.harness.linearizability.verdict.Verdict;
  */
 public final class HistoryPage {
 
+  private static final long LONGEST_READABLE_TIME = 1_000_000_000_000L;
+
   private final Map<Long, String> reasons = new HashMap<>();
   private final Set<Long> members = new HashSet<>();
   private final Set<Long> blocked = new HashSet<>();
 
-  private HistoryPage() {}
+  /** The time from which the page counts. */
+  private final long origin;
+
+  private HistoryPage(History<?, ?> history) {
+    long first = history.operations().stream().mapToLong(Operation::callTime).min().orElse(0);
+    origin = Math.abs(first) < LONGEST_READABLE_TIME ? 0 : first;
+  }
 
   /**
    * Returns the HTML of the page.
@@ -57,11 +66,12 @@ public final class HistoryPage {
       Verdict<I, O> verdict,
       List<Annotation> annotations,
       String sections) {
-    String data = new HistoryPage().json(title, model, history, verdict, annotations);
+    String data = new HistoryPage(history).json(title, model, history, verdict, annotations);
     // The data is embedded in a script element. Escape angle brackets, so that no text closes it.
     String harmless = data.replace("<", "\\u003c").replace(">", "\\u003e");
     return Resources.read("page.html")
         .replace("@PALETTE@", Resources.PALETTE)
+        .replace("@SCRIPT@", Resources.read("page.js"))
         .replace("@SECTIONS@", sections)
         .replace("@DATA@", harmless);
   }
@@ -74,22 +84,32 @@ public final class HistoryPage {
       List<Annotation> annotations) {
     Map<String, Object> page = new LinkedHashMap<>();
     page.put("title", title);
+    page.put("origin", Long.toString(origin));
     List<Operation<I, O>> counterexample = new ArrayList<>();
     List<Stream<String>> candidates = new ArrayList<>();
     switch (verdict) {
-      case Verdict.Linearizable<I, O> unused -> page.put("verdict", "linearizable");
+      case Verdict.Linearizable<I, O> unused -> {
+        page.put("verdict", "linearizable");
+        page.put("detail", "");
+      }
       case Verdict.Unknown<I, O>(
               var partition,
               var reason,
               var unusedProgress,
-              var unusedFindings) ->
-          page.put("verdict", "unknown: partition %s, %s".formatted(partition, reason));
+              var unusedFindings) -> {
+        page.put("verdict", "unknown");
+        page.put(
+            "detail",
+            ": the check of %s stopped early (%s)"
+                .formatted(operationsOf(partition), reason.name().toLowerCase(Locale.ROOT)));
+      }
       case Verdict.Violation<I, O>(var partition, var smallest, var why, var unused) -> {
-        page.put("verdict", "violation: not linearizable, " + partition);
+        page.put("verdict", "violation");
+        page.put("detail", ": %s are not linearizable".formatted(operationsOf(partition)));
         page.put("partition", String.valueOf(partition));
         page.put(
             "smallest",
-            "%d of %d operations%s"
+            "The counterexample: %d of %d operations%s"
                 .formatted(
                     smallest.operations().size(),
                     smallest.of(),
@@ -104,12 +124,31 @@ public final class HistoryPage {
         }
       }
     }
-    page.put("counterexample", counterexample.stream().map(it -> operation(model, it)));
+    Map<Long, Operation<I, O>> recorded =
+        history.operations().stream()
+            .filter(it -> members.contains(it.id()))
+            .collect(Collectors.toMap(Operation::id, it -> it));
+    page.put(
+        "counterexample",
+        counterexample.stream()
+            .map(it -> {
+              // Shrinking may have dropped the answer. The page shows what happened, and says so.
+              Operation<I, O> original = recorded.getOrDefault(it.id(), it);
+              Map<String, Object> json = operation(model, original);
+              json.put("ignored", it.isInfo() && !original.isInfo());
+              return json;
+            }));
     page.put("candidates", candidates.stream());
-    page.put("members", members.stream());
+
     page.put("operations", history.operations().stream().map(it -> operation(model, it)));
-    page.put("notes", annotations.stream().map(HistoryPage::note));
+    page.put("notes", annotations.stream().map(this::note));
     return JsonText.of(page);
+  }
+
+  private static String operationsOf(Object partition) {
+    return partition.equals(Model.WHOLE) || partition.equals("")
+        ? "the operations"
+        : "the operations on the key “%s”".formatted(partition);
   }
 
   private static <I, O> String why(Model<?, I, O> model, Explanation<I, O> why) {
@@ -132,8 +171,8 @@ public final class HistoryPage {
     json.put("text", text(model, operation));
     json.put("key", String.valueOf(model.partition(operation.input())));
     json.put("kind", kind);
-    json.put("call", operation.callTime());
-    json.put("end", operation.returnTime());
+    json.put("call", operation.callTime() - origin);
+    json.put("end", operation.returnTime() - origin);
     json.put("look", model.footprint(operation.input(), operation.output()).readOnly());
     json.put("member", members.contains(id));
     json.put("blocked", blocked.contains(id));
@@ -141,9 +180,16 @@ public final class HistoryPage {
     return json;
   }
 
-  private static Map<String, Object> note(Annotation note) {
+  private Map<String, Object> note(Annotation note) {
     return Map.of(
-        "lane", note.lane(), "text", note.text(), "start", note.start(), "end", note.end());
+        "lane",
+        note.lane(),
+        "text",
+        note.text(),
+        "start",
+        note.start() - origin,
+        "end",
+        note.end() - origin);
   }
 
   private static <I, O> String text(Model<?, I, O> model, Operation<I, O> operation) {

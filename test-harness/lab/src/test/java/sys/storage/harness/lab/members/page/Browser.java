@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
+import sys.storage.harness.patience.Eventually;
 
 /**
  * A headless Chromium with one page open. Where there is none, tests are skipped; in CI they fail.
@@ -29,6 +31,9 @@ import org.openqa.selenium.logging.LoggingPreferences;
 public final class Browser implements AutoCloseable {
 
   private static final Path SCREENSHOTS = Path.of("target", "pages");
+
+  private static final int LAPTOP_WIDTH = 1366;
+  private static final int LAPTOP_HEIGHT = 650;
 
   private final ChromeDriver driver;
 
@@ -101,6 +106,55 @@ public final class Browser implements AutoCloseable {
   /** All elements that a CSS selector finds. */
   public List<WebElement> elements(String selector) {
     return driver.findElements(By.cssSelector(selector));
+  }
+
+  /** The texts of all elements that a selector finds, read at one instant. */
+  public List<String> texts(String selector) {
+    return ((List<?>)
+            run(
+                "return [...document.querySelectorAll(arguments[0])].map(it => it.textContent)",
+                selector))
+        .stream().map(String::valueOf).toList();
+  }
+
+  /** Waits until one of the elements that a selector finds contains a text. */
+  public void await(String selector, String text) {
+    await(Eventually.await(selector + " says " + text), selector, text);
+  }
+
+  /** Like {@link #await(String, String)}, with a limit of the caller's choice. */
+  public void await(Duration limit, String selector, String text) {
+    await(Eventually.await(selector + " says " + text).atMost(limit), selector, text);
+  }
+
+  private void await(Eventually waiting, String selector, String text) {
+    var _ =
+        waiting.until(
+            () -> texts(selector), texts -> texts.stream().anyMatch(it -> it.contains(text)));
+  }
+
+  /** Asserts that the page is no wider than its window. */
+  public void assertFitsSideways() {
+    assertThat(
+            run(
+                "const page = document.scrollingElement; return page.scrollWidth - page.clientWidth"))
+        .as("how far the page scrolls sideways")
+        .isEqualTo(0L);
+  }
+
+  /**
+   * Keeps screenshots of a laptop's window and a phone's, light and dark, and leaves the laptop's.
+   */
+  public void keepScreenshots(String name) throws IOException {
+    for (boolean dark : List.of(true, false)) {
+      String look = dark ? "dark" : "light";
+      look(390, 1400, dark);
+      assertFitsSideways();
+      keepScreenshot("%s-phone-%s".formatted(name, look));
+      look(LAPTOP_WIDTH, LAPTOP_HEIGHT, dark);
+      assertFitsSideways();
+      keepScreenshot("%s-laptop-%s".formatted(name, look));
+    }
   }
 
   /** Runs a script in the page. */

@@ -77,22 +77,24 @@ class HistoryPageTest {
     return history.build();
   }
 
-  private List<String> texts(String selector) {
-    return browser().elements(selector).stream().map(WebElement::getText).toList();
-  }
-
   @Test
   void theCounterexampleIsInFrontWithTheReasonWhyNoOrderExists() throws IOException {
     open(lostWrite());
 
-    assertThat(browser().element("#verdict").getText()).startsWith("violation");
+    assertThat(browser().element("#verdict").getText())
+        .isEqualTo("violation: the operations on the key “k” are not linearizable");
+    assertThat(browser().element("#verdict").getCssValue("color"))
+        .isNotEqualTo(browser().element("h1").getCssValue("color"));
+    assertThat(browser().element("#legend").getText())
+        .contains("write", "read", "fits in no order");
+    assertThat(browser().texts("#small .tick")).contains("20", "40", "60");
     assertThat(browser().element("#counterexample").isDisplayed()).isTrue();
-    assertThat(browser().element("#smallest").getText()).startsWith("2 of ");
+    assertThat(browser().element("#smallest").getText()).startsWith("The counterexample: 2 of ");
     assertThat(browser().elements("#small rect.op")).hasSize(2).allMatch(WebElement::isDisplayed);
-    assertThat(texts("#candidates td")).hasSizeGreaterThan(2).noneMatch(String::isBlank);
+    assertThat(browser().texts("#candidates td")).isNotEmpty().noneMatch(String::isBlank);
     assertThat(browser().element("#small").getLocation().y)
         .isLessThan(browser().element("#whole").getLocation().y);
-    browser().keepScreenshot("history-page");
+    browser().keepScreenshots("history");
     browser().assertQuietAndSelfContained();
   }
 
@@ -101,23 +103,24 @@ class HistoryPageTest {
     open(lostWrite());
 
     assertThat(browser().elements("#evil")).isEmpty();
-    assertThat(texts("#small text")).anyMatch(text -> text.contains(STRANGE));
+    assertThat(browser().texts("#small text")).anyMatch(text -> text.contains(STRANGE));
     browser().assertQuietAndSelfContained();
   }
 
   @Test
   void leadersAndFaultsHaveLanesAndAKeyCanBeChosen() throws IOException {
     open(lostWrite());
-    assertThat(texts("#whole text")).contains("leader", "faults", "alice", "bob", "eve", "demo-2");
+    assertThat(browser().texts("#whole text"))
+        .contains("leader", "faults", "alice", "bob", "eve", "demo-2");
     int all = browser().elements("#whole rect.op").size();
 
     browser().element("#key").sendKeys("k");
 
     assertThat(browser().elements("#whole rect.op")).hasSize(all - OTHER_OPERATIONS);
-    assertThat(texts("#whole text")).doesNotContain("bob");
-    assertThat(browser().run("return document.querySelector('#whole rect[style*=fade]') !== null"))
-        .as("a write whose outcome is unknown fades")
-        .isEqualTo(true);
+    assertThat(browser().texts("#whole text")).doesNotContain("bob");
+    assertThat(browser().elements("#whole line.open"))
+        .as("a write whose outcome is unknown goes on")
+        .hasSize(1);
     browser().assertQuietAndSelfContained();
   }
 
@@ -150,6 +153,72 @@ class HistoryPageTest {
 
     assertThat(browser().element("#verdict").getText()).isEqualTo("linearizable");
     assertThat(browser().element("#counterexample").isDisplayed()).isFalse();
+    assertThat(browser().element("body").getText()).doesNotContain("counterexample");
     browser().assertQuietAndSelfContained();
+  }
+
+  @Test
+  void anAnswerThatTheCounterexampleIgnoresIsExplained() throws IOException {
+    HistoryBuilder<Input, Output> history = History.builder();
+    put(history, "alice", "old", 0, 10);
+    put(history, "bob", "new", 20, 200);
+    get(history, "new", 40, 60);
+    get(history, "old", 80, 100);
+    open(history.build());
+
+    assertThat(browser().texts("#small text"))
+        .contains("put x=new (answer ignored)")
+        .noneMatch(it -> it.contains("unknown"));
+    assertThat(browser().element("#ignored").getText())
+        .contains("“put x=new” of client bob was answered at 200");
+    browser().keepScreenshots("history-ignored");
+  }
+
+  @Test
+  void theCounterexampleIsDrawnAmongAnyNumberOfOperations() throws IOException {
+    HistoryBuilder<Input, Output> history = History.builder();
+    for (int i = 0; i < 6_000; i++) {
+      put(history, "alice", "v" + i, 10L * i, 10L * i + 5);
+    }
+    get(history, "v5998", 60_000, 60_005);
+    open(history.build());
+
+    assertThat(browser().elements("#whole rect.blocked")).hasSize(1);
+    assertThat(browser().texts("#whole rect.member"))
+        .hasSameSizeAs(browser().texts("#small rect.op"));
+    assertThat(browser().element("#shown").getText()).contains("6,001", "One in 2 is drawn");
+  }
+
+  @Test
+  void longTextsAndNanosecondsSince1970StayReadable() throws IOException {
+    long time = 1_790_000_000_123_456_789L;
+    String client = "a-client-with-a-rather-long-name";
+    HistoryBuilder<Input, Output> history = History.builder();
+    put(history, client, "v".repeat(300), time, time + 2);
+    get(history, "w".repeat(300), time + 4, time + 6);
+    open(history.build());
+
+    browser().keepScreenshots("history-long");
+    assertThat(browser().texts("#whole text")).contains(client, "time after %d →".formatted(time));
+    assertThat(browser().run("return tipOf(data.operations[1])").toString())
+        .contains("called %d, answered %d".formatted(time + 4, time + 6));
+    assertThat(
+            browser()
+                .run(
+                    "return [...document.querySelectorAll('svg text')].map(it => it.getBBox()).filter(it => it.x < 0 || it.x + it.width > byId('whole').clientWidth).length"))
+        .as("labels that are cut")
+        .isEqualTo(0L);
+  }
+
+  private static void put(
+      HistoryBuilder<Input, Output> history, String client, String value, long call, long end) {
+    history.invoke(client, new Input.Put("x", value), call);
+    history.ok(client, new Output.Done(), end);
+  }
+
+  private static void get(
+      HistoryBuilder<Input, Output> history, String value, long call, long end) {
+    history.invoke("carol", new Input.Get("x"), call);
+    history.ok("carol", new Output.Value(Optional.of(value)), end);
   }
 }
