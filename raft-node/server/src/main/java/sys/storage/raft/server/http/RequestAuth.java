@@ -30,6 +30,7 @@ import sys.storage.raft.server.clients.clientlog.ClientLog;
 import sys.storage.raft.server.clients.entrance.Entrance;
 import sys.storage.raft.server.clients.login.Passwords;
 import sys.storage.raft.server.http.HttpRoute.Trait;
+import sys.storage.raft.server.http.page.Viewer;
 
 /**
  * Authenticates and authorizes requests on the client port while authentication is enabled. A
@@ -121,6 +122,37 @@ public final class RequestAuth {
         return false;
       }
     };
+  }
+
+  /** Describes the request's user for the web page, by the accounts in force at this moment. */
+  public Viewer viewer(Context ctx) {
+    PermissionChecker rights = state.rights();
+    if (!rights.areChecked()) {
+      return Viewer.ANYBODY;
+    }
+    try {
+      Caller caller = caller(ctx);
+      if (caller.equals(Caller.ANONYMOUS)) {
+        return new Viewer(true, Optional.empty(), false, Optional.empty());
+      }
+      rights.requireUser(caller);
+      return new Viewer(true, Optional.of(caller.user()), isRoot(rights, caller), Optional.empty());
+    } catch (EtcdFailure refused) {
+      String why =
+          refused.reason() == EtcdFailure.Reason.TOO_MANY_LOGINS
+              ? "Too many logins are waiting."
+              : "The user name or password is wrong.";
+      return new Viewer(true, Optional.empty(), false, Optional.of(why));
+    }
+  }
+
+  private static boolean isRoot(PermissionChecker rights, Caller caller) {
+    try {
+      rights.requireAdministrator(caller);
+      return true;
+    } catch (EtcdFailure _) {
+      return false;
+    }
   }
 
   public static RequestAuth of(Context ctx) {

@@ -44,7 +44,9 @@ function show() {
 function showTour() {
   const at = TOUR[step];
   byId("place").textContent = at ? `Tour, step ${step + 1} of ${TOUR.length}` : step === TOUR.length ? "End of the tour" : "";
-  byId("sentence").textContent = at ? at.text : step === TOUR.length ? END : FREE;
+  const text = at ? at.text : step === TOUR.length ? END : FREE;
+  const sentence = typeof text === "string" ? text : text(...played.clusters.map(it => momentAt(it.moments, stepAt)));
+  if (byId("sentence").textContent !== sentence) byId("sentence").textContent = sentence;
   byId("next").textContent = step === TOUR.length ? "Repeat the tour" : !at ? "Take the tour" : goal !== null && !playing && !busy ? "Continue" : at.label;
   enableNext(!at || !(busy || playing));
   byId("leave").hidden = !at;
@@ -92,6 +94,8 @@ async function load(wanted, until) {
   }
 }
 
+const voterLists = claim => claim.majorities.map(it => setOf(it.voters)).join(" and ");
+
 function drawMarks() {
   const place = (time, look, title) => {
     const mark = make("button", look);
@@ -102,13 +106,15 @@ function drawMarks() {
     return mark;
   };
   const marks = clicks.map(it => place(it.at, "", it.press));
-  for (const { moments } of played.clusters) {
-    let lists = null;
-    for (const moment of moments) {
-      const found = leaders(moment).map(it => it.majorities.map(one => one.voters.length).join("+")).join();
-      if (lists !== null && found !== "" && found !== lists) marks.push(place(moment.frame.atNanos, "list", "a leader starts to use a different list of voters"));
-      lists = found || lists;
-    }
+  for (const { mode, moments } of played.clusters) {
+    moments.slice(1).forEach((moment, before) => {
+      for (const leader of leaders(moment)) {
+        const earlier = leaders(moments[before]).find(it => it.member === leader.member && it.term === leader.term);
+        if (earlier && voterLists(earlier) !== voterLists(leader)) {
+          marks.push(place(moment.frame.atNanos, "list", `${TITLES[mode]}: leader ${leader.member} starts to use ${voterLists(leader)}`));
+        }
+      }
+    });
   }
   byId("marks").replaceChildren(...marks);
 }
@@ -127,11 +133,12 @@ async function press(what) {
   return done;
 }
 
-function toggleCut(gap) {
+async function toggleCut(gap) {
   const cuts = cutsAt(now);
   const next = cuts.includes(gap) ? cuts.filter(it => it !== gap) : [...cuts, gap].sort();
+  const wasOnTour = step < TOUR.length;
   leaveTour();
-  press(["cut", ...next].join(" "));
+  if (await press(["cut", ...next].join(" ")) && wasOnTour) say("You changed the network yourself, so the tour has ended.");
 }
 
 let lastTick = 0;
@@ -173,7 +180,7 @@ const back = () => go(times.findLast(it => it < now) ?? played.beginNanos);
 const forth = () => go(times.find(it => it > now) ?? played.endNanos);
 
 function leaveTour() {
-  if (step < TOUR.length) step = TOUR.length + 1;
+  step = TOUR.length + 1;
   goal = null;
 }
 
@@ -226,7 +233,8 @@ addEventListener("resize", () => show());
 addEventListener("keydown", event => {
   if (event.ctrlKey || event.metaKey || event.altKey || event.target.matches("select, textarea")) return;
   const button = document.querySelector(`[data-key="${CSS.escape(event.key.toLowerCase())}"]`);
-  const deed = { " ": toggle, ArrowLeft: back, ArrowRight: forth }[event.key] ?? (button && (() => button.click()));
+  const act = () => step < TOUR.length ? say(`The key ${event.key.toUpperCase()} works after the tour. Choose “Skip the tour” to use it now.`) : button.click();
+  const deed = { " ": toggle, ArrowLeft: back, ArrowRight: forth }[event.key] ?? (button && act);
   if (!deed || (event.key === " " && event.target.matches("button"))) return;
   event.preventDefault();
   deed();

@@ -1,10 +1,12 @@
 
 const leaders = moment => moment.frame.claims.filter(it => it.leads);
+const newestLeader = moment => leaders(moment).reduce((one, other) => one.term > other.term ? one : other).member;
 const answered = moment => moment.requests.every(it => it.answeredBy !== null);
 
 /**
  * What the reader is told, and what happens at the button. Time then goes on until something is to
- * be seen, or until nothing happens any more.
+ * be seen, or until nothing happens any more. A text that names the winner of an election is a
+ * function of the two clusters' states.
  */
 const TOUR = [
   {
@@ -30,11 +32,11 @@ const TOUR = [
     label: "Read on both sides of the cut", press: "read", until: answered,
   },
   {
-    text: "Without joint consensus, one client reads b and the other reads c. With it, only member 1 answers, and the clients on the other side keep waiting. Which value survives when the network heals?",
+    text: (_, safe) => `Without joint consensus, one client reads b and the other reads c. With it, only member ${newestLeader(safe)} answers, and the clients on the other side keep waiting. Which value survives when the network heals?`,
     label: "Heal the network", press: "cut", until: () => false,
   },
 ];
 
-const END = "Member 1 has the higher term, so its log wins and b survives. Without joint consensus, c is lost although it was acknowledged. With it, the waiting client retried, and c was committed after b. Why is that safe? Until “old\u00a0+\u00a0new” is committed, each side needs a majority of the old list. Two such majorities would share a member, but no member is on both sides of a cut, so at most one side can commit. Now try it yourself.";
+const END = unsafe => `Member ${newestLeader(unsafe)} has the higher term, so its log wins and b survives. Without joint consensus, c is lost although it was acknowledged. With it, the waiting client retried, and c was committed after b. Why is that safe? Until “old\u00a0+\u00a0new” is committed, each side needs a majority of the old list. Two such majorities would share a member, but no member is on both sides of a cut, so at most one side can commit. Now try it yourself.`;
 
 const FREE = "Try it yourself. To see what joint consensus is for, grow to five members, click the first blue mark on the timeline, and cut the network between members 1 and 2.";

@@ -33,12 +33,12 @@ class LivePageTest {
         next(browser, button);
       }
       ready(browser, "Read on both sides of the cut");
-      assertThat(texts(browser, LEFT + ".member.leader b")).hasSize(2);
-      assertThat(texts(browser, LEFT + ".reached .count"))
+      assertThat(browser.texts(LEFT + ".member.leader b")).hasSize(2);
+      assertThat(browser.texts(LEFT + ".reached .count"))
           .containsExactly("✓ 2 of 3 members: a majority", "✓ 3 of 5 members: a majority");
-      assertThat(texts(browser, LEFT + ".missed")).isEmpty();
-      assertThat(texts(browser, RIGHT + ".member.leader b")).hasSize(1);
-      assertThat(texts(browser, RIGHT + ".missed .count"))
+      assertThat(browser.texts(LEFT + ".missed")).isEmpty();
+      assertThat(browser.texts(RIGHT + ".member.leader b")).hasSize(1);
+      assertThat(browser.texts(RIGHT + ".missed .count"))
           .containsExactly("✗ 1 of 3 in the old list: needs 2");
       assertThat(browser.element(RIGHT + ".requests").getText())
           .contains("Write k = c: waiting for an answer on member 2's side");
@@ -46,14 +46,17 @@ class LivePageTest {
           .contains("{2,3,4} cannot elect a leader");
       assertThat(browser.element(LEFT + ".end").getText())
           .isEqualTo("Checker: no client has seen a contradiction yet");
-      assertThat(texts(browser, LEFT + ".end .yes")).isEmpty();
+      assertThat(browser.texts(LEFT + ".end .yes")).isEmpty();
       assertThat(browser.run("return document.activeElement.id")).isEqualTo("next");
-      keepScreenshots(browser);
+      browser.keepScreenshots("live");
+      browser.look(1280, 1000, false);
 
       next(browser, "Read on both sides of the cut");
       ready(browser, "Heal the network");
       assertThat(browser.element(LEFT + ".outcome").getText())
-          .contains("read b from member 0", "read c from member 2");
+          .contains("read b from member " + newLeader(browser, LEFT), "read c from member 2");
+      assertThat(browser.element("#sentence").getText())
+          .contains("only member %s answers".formatted(newLeader(browser, RIGHT)));
       assertResultsAreInView(browser);
       browser.keepScreenshot("live-read"); // The README's picture.
 
@@ -64,18 +67,40 @@ class LivePageTest {
       assertThat(browser.element(LEFT + ".end .no").getText()).contains("no order");
       assertThat(browser.element(RIGHT + ".end .yes").getText()).contains(": linearizable");
       assertThat(browser.element(RIGHT + ".requests").getText())
-          .contains("Write k = c: member 0 says “written”");
+          .contains("Write k = c: member %s says “written”".formatted(newLeader(browser, RIGHT)));
+      assertThat(browser.element("#sentence").getText())
+          .startsWith("Member %s has the higher term".formatted(newLeader(browser, LEFT)));
       assertResultsAreInView(browser);
-      browser.keepScreenshot("live-end");
+      browser.keepScreenshots("live-end");
       browser.assertQuiet();
     }
   }
 
+  @Test
+  void theKeyOfAHiddenButtonSaysWhyItDoesNothing() throws IOException {
+    try (var server = new PageServer(0, new SimulatedShow());
+        var browser = Browser.start()) {
+      browser.open(server.address());
+      browser.await(".count", "3 of 3");
+
+      browser.element("body").sendKeys("k");
+
+      assertThat(browser.element("#message").getText()).contains("K works after the tour");
+      assertThat(browser.element("#place").getText()).startsWith("Tour, step 1");
+    }
+  }
+
+  /** The leader that members 0 and 1 have elected. */
+  private static String newLeader(Browser browser, String cluster) {
+    return browser.texts(cluster + ".member.leader b").getFirst();
+  }
+
   private static void assertResultsAreInView(Browser browser) {
-    browser.look(1400, 900, false);
+    browser.look(1366, 650, false);
+    browser.run("scrollTo(0, 0)");
     assertThat(
             browser.run(
-                "return [...document.querySelectorAll('.end')].every(it =>"
+                "return [...document.querySelectorAll('.outcome, .end')].every(it =>"
                     + " it.getBoundingClientRect().bottom + scrollY <= innerHeight)"))
         .as("whether the checker's lines are visible without scrolling")
         .isEqualTo(true);
@@ -94,26 +119,5 @@ class LivePageTest {
           WebElement next = browser.element("#next");
           return next.isEnabled() && next.getText().contains(button);
         });
-  }
-
-  private static List<String> texts(Browser browser, String selector) {
-    return browser.elements(selector).stream().map(WebElement::getText).toList();
-  }
-
-  private static void keepScreenshots(Browser browser) throws IOException {
-    browser.keepScreenshot("live-wide-light");
-    browser.look(1280, 1000, true);
-    browser.keepScreenshot("live-wide-dark");
-    browser.look(390, 2200, true);
-    browser.keepScreenshot("live-narrow-dark");
-    browser.look(390, 2200, false);
-    browser.keepScreenshot("live-narrow-light");
-    assertThat(
-            browser.run(
-                "const page = document.scrollingElement; return page.scrollWidth -"
-                    + " page.clientWidth"))
-        .as("how far a narrow page scrolls sideways")
-        .isEqualTo(0L);
-    browser.look(1280, 1000, false);
   }
 }

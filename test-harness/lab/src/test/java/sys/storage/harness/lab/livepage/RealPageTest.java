@@ -49,50 +49,37 @@ class RealPageTest {
   }
 
   private static void play(Browser browser, Members members) throws IOException {
-    await(browser, ".reached .count", "✓ 3 of 3 members: a majority");
+    browser.await(LIMIT, ".reached .count", "✓ 3 of 3 members: a majority");
     press(browser, "write");
-    await(browser, "#message", "k = a is written");
-    await(browser, ".entry.value", "k = a");
+    browser.await(LIMIT, "#message", "k = a is written");
+    browser.await(LIMIT, ".entry.value", "k = a");
 
     press(browser, "scale 5");
-    await(browser, ".reached .count", "✓ 5 of 5 members: a majority");
+    browser.await(LIMIT, ".reached .count", "✓ 5 of 5 members: a majority");
     MemberView leader = members.leader().orElseThrow();
-    await(browser, ".member.leader", "term " + leader.term());
+    browser.await(LIMIT, ".member.leader", "term " + leader.term());
     // One call, because the page may replace the element between two calls.
     assertThat(leader.name())
         .endsWith(
             (String) browser.run("return document.querySelector('.member.leader b').textContent"));
 
     press(browser, "cut 2");
-    await(browser, ".reached .count", "✓ 3 of 5 members: a majority");
-    await(browser, ".missed .count", "✗ 2 of 5 members: needs 3");
+    browser.await(LIMIT, ".reached .count", "✓ 3 of 5 members: a majority");
+    browser.await(LIMIT, ".missed .count", "✗ 2 of 5 members: needs 3");
     browser.keepScreenshot("real-cut");
     press(browser, "cut");
-    await(browser, ".reached .count", "✓ 5 of 5 members: a majority");
+    browser.await(LIMIT, ".reached .count", "✓ 5 of 5 members: a majority");
 
     long term = members.leader().orElseThrow().term();
     press(browser, "kill-leader");
-    await(browser, "#message", "Killed: demo-");
+    browser.await(LIMIT, "#message", "Killed: demo-");
     Eventually.await("another member leads")
         .atMost(LIMIT)
         .until(() -> members.leader().filter(it -> it.term() > term).isPresent());
-    await(browser, ".reached .count", "✓ 5 of 5 members: a majority");
+    browser.await(LIMIT, ".reached .count", "✓ 5 of 5 members: a majority");
   }
 
   private static void press(Browser browser, String button) {
     browser.element("[data-press='%s']".formatted(button)).click();
-  }
-
-  /** The page may draw anew between two questions: it is asked once. */
-  private static void await(Browser browser, String selector, String text) {
-    Eventually.await(selector + " says " + text)
-        .atMost(LIMIT)
-        .until(() ->
-            (Boolean)
-                browser.run(
-                    "return [...document.querySelectorAll(arguments[0])].some(it =>"
-                        + " it.textContent.includes(arguments[1]))",
-                    selector,
-                    text));
   }
 }

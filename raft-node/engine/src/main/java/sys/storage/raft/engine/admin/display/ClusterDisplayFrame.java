@@ -49,6 +49,8 @@ public record ClusterDisplayFrame(
     DOWN,
     /** The member does not respond, because it is down or partitioned away. */
     SILENT,
+    /** The member has not reported yet. */
+    UNKNOWN,
     /** The member is running but belongs to no cluster. */
     BLANK,
     /** The member has been removed from the cluster. */

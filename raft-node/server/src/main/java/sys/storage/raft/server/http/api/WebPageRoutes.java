@@ -45,16 +45,11 @@ final class WebPageRoutes {
    */
   private static final int MAX_STREAMS = 64;
 
-  /**
-   * The longest time that a stream waits for an event before it sends a keep-alive. This is well
-   * below the time after which clients close an idle connection.
-   */
-  private static final long QUIET_MILLIS = 2_000;
+  /** How long a stream waits for an event before it sends a keep-alive, which peers watch for. */
+  private static final long QUIET_MILLIS = 500;
 
   /** The pause between events. A viewer could not perceive faster updates. */
   private static final long PAUSE_MILLIS = 50;
-
-  private static final String SIGN_IN = "sign-in";
 
   private final MemberFeed member;
   private final ClusterFeed cluster;
@@ -67,9 +62,9 @@ final class WebPageRoutes {
     private static final WebPage PAGE =
         WebPage.of(
             "Raft cluster",
-            WebPage.resources(WebPage.class, "begin.html"),
+            WebPage.resources(WebPage.class, "begin.html", "login.html"),
             WebPage.resources(WebPage.class, "end.html", "usage.html"),
-            WebPage.resources(WebPage.class, "member.js", "usage.js"));
+            WebPage.resources(WebPage.class, "member.js", "usage.js", "login.js"));
   }
 
   WebPageRoutes(MemberFeed member, ClusterFeed cluster, UsageSurvey usage) {
@@ -96,13 +91,8 @@ final class WebPageRoutes {
   private static void page(Context ctx) {
     ctx.header("Vary", "Accept");
     if (!RequestParser.header(ctx, "Accept").orElse("").contains("text/html")) {
-      // A client that does not accept HTML has no use for the page. It gets 404, as it did in
-      // earlier releases.
+
       throw new NotFoundResponse();
-    }
-    RequestParser.checkParameters(ctx, SIGN_IN);
-    if (RequestParser.parameter(ctx, SIGN_IN).isPresent()) {
-      RequestAuth.of(ctx).requireUser(ctx);
     }
     PageHolder.PAGE.headers().forEach(ctx::header);
     ctx.html(PageHolder.PAGE.html());
@@ -140,7 +130,12 @@ final class WebPageRoutes {
       if (alone) {
         follow(ctx, out, member, MemberObservation::notices, MemberObservation::shown);
       } else {
-        follow(ctx, out, cluster, ClusterObservation::notices, ClusterObservation::shown);
+        follow(
+            ctx,
+            out,
+            cluster,
+            ClusterObservation::notices,
+            (it, mayRead) -> it.shown(RequestAuth.of(ctx).viewer(ctx), mayRead));
       }
     } catch (IOException e) {
       // The client disconnected, which is how a stream normally ends.

@@ -116,6 +116,9 @@ public final class NodeHttpClient implements AutoCloseable {
     try {
       Response response = listener.get(limit.toNanos(), TimeUnit.NANOSECONDS);
       return new Answer(response.getStatus(), response.getHeaders(), listener.getInputStream());
+    } catch (InterruptedException e) {
+      var _ = request.abort(e);
+      throw e;
     } catch (TimeoutException e) {
       var _ = request.abort(e);
       throw new IOException("no answer within %d ms".formatted(limit.toMillis()), e);

@@ -1,5 +1,6 @@
 package sys.storage.raft.server.http.page;
 
+import java.util.List;
 import java.util.function.Consumer;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.server.http.jetty.NodeHttpClient;
@@ -33,5 +34,11 @@ public final class ClusterFeed extends Feed<ClusterObservation> {
             self, new MemberEventStreamClient(addresses, calls, self), taker);
     aggregator.begin(own);
     return aggregator::end;
+  }
+
+  @Override
+  protected ClusterObservation stateOf(ClusterObservation item) {
+    return new ClusterObservation(
+        item.atNanos(), item.self(), item.members(), item.silent(), List.of());
   }
 }

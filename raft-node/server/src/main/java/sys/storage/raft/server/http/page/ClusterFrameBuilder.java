@@ -103,10 +103,9 @@ final class ClusterFrameBuilder {
     return numbers.getOrDefault(member.name(), 0);
   }
 
-  ClusterObservation.Shown shown() {
+  ClusterObservation.Shown shown(Viewer viewer) {
     List<ClusterDisplayFrame.Member> members =
-        numbers.keySet().stream()
-            .flatMap(name -> Optional.ofNullable(sight.members().get(name)).stream())
+        presentNames().stream()
             .map(this::member)
             .sorted(Comparator.comparingInt(ClusterDisplayFrame.Member::number))
             .toList();
@@ -119,21 +118,22 @@ final class ClusterFrameBuilder {
     return new ClusterObservation.Shown(
         sight.self(),
         self.status().mode(),
-        shownNames(),
+        numbers.entrySet().stream()
+            .collect(Collectors.toMap(Map.Entry::getValue, Map.Entry::getKey)),
+        viewer,
         keysHidden,
         sight.notices(),
         new ClusterDisplayFrame(sight.atNanos(), members.size(), members, sides, claims));
   }
 
-  /** Returns the members' names by number. Omits former members that appear only in old entries. */
-  private Map<Integer, String> shownNames() {
+  /** Returns the members' names. Omits former members that appear only in old entries. */
+  private Set<String> presentNames() {
     Set<String> present = new HashSet<>(sight.members().keySet());
     sight.members().values().stream()
         .flatMap(it -> it.status().configuration().configuration().members().stream())
         .map(MemberId::name)
         .forEach(present::add);
-    return present.stream()
-        .collect(Collectors.toMap(numbers::get, it -> it, (one, _) -> one, TreeMap::new));
+    return present;
   }
 
   private static SortedSet<Integer> agreeing(Claim claim) {
@@ -142,11 +142,17 @@ final class ClusterFrameBuilder {
     return all;
   }
 
-  private ClusterDisplayFrame.Member member(MemberObservation member) {
+  private ClusterDisplayFrame.Member member(String name) {
+    int number = Objects.requireNonNull(numbers.get(name));
+    boolean silent = sight.silent().contains(name);
+    MemberObservation member = sight.members().get(name);
+    if (member == null) {
+      return new ClusterDisplayFrame.Member(
+          number, silent ? Part.SILENT : Part.UNKNOWN, 0, 0, List.of());
+    }
     NodeStatus status = member.status();
-    boolean silent = sight.silent().contains(status.member().name());
     return new ClusterDisplayFrame.Member(
-        number(status.member().id()),
+        number,
         silent ? Part.SILENT : part(status),
         status.term(),
         status.commitIndex(),
@@ -247,7 +253,10 @@ final class ClusterFrameBuilder {
     var followers = new HashSet<MemberId>();
     followers.add(leader.member().id());
     leader.peers().stream()
-        .filter(NodeStatus.Peer::active)
+        .filter(peer ->
+            sight.silent().contains(peer.member().name())
+                ? MemberObservation.isHeard(peer)
+                : peer.active())
         .map(peer -> peer.member().id())
         .filter(peer -> !hasLeft(peer, leader.term()))
         .forEach(followers::add);

@@ -35,13 +35,14 @@ public record ClusterObservation(
    *
    * @param self the name of the member that serves the page
    * @param mode that member's safety mode
-   * @param names the name of each member, keyed and ordered by its number in {@code frame}
+   * @param names the name of each member, by its number in {@code frame}
    * @param keysHidden whether any keys are hidden because the viewer may not read them
    */
   public record Shown(
       String self,
       String mode,
       Map<Integer, String> names,
+      Viewer viewer,
       boolean keysHidden,
       List<String> notices,
       ClusterDisplayFrame frame) {}
@@ -51,7 +52,7 @@ public record ClusterObservation(
    *
    * @param mayRead see {@link KeyScopedEntrySummary#shown}
    */
-  public Shown shown(Predicate<Optional<ByteString>> mayRead) {
-    return new ClusterFrameBuilder(this, mayRead).shown();
+  public Shown shown(Viewer viewer, Predicate<Optional<ByteString>> mayRead) {
+    return new ClusterFrameBuilder(this, mayRead).shown(viewer);
   }
 }

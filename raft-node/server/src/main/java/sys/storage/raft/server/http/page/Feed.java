@@ -3,6 +3,7 @@ package sys.storage.raft.server.http.page;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -49,13 +50,16 @@ public abstract class Feed<T> {
    */
   protected abstract Runnable begin(Consumer<T> taker);
 
-  /** Opens a reader. If other readers are open, the new reader starts with the buffered items. */
+  /** Returns the state that an item describes, without the events that led to it. */
+  protected abstract T stateOf(T item);
+
+  /** Opens a reader, which starts with the present state and sees nothing of the past. */
   public final synchronized Reader read() {
     if (readers++ == 0) {
       run = new Run();
       run.end = begin(run::put);
     }
-    return new Reader(count - kept.size());
+    return new Reader(count, Optional.ofNullable(kept.peekLast()).map(this::stateOf));
   }
 
   /** Reads the feed until it is closed. Not thread-safe. */
@@ -63,8 +67,11 @@ public abstract class Feed<T> {
 
     private long next;
 
-    private Reader(long next) {
+    private Optional<T> first;
+
+    private Reader(long next, Optional<T> first) {
       this.next = next;
+      this.first = first;
     }
 
     /**
@@ -74,6 +81,11 @@ public abstract class Feed<T> {
      * @return the items in order; empty if the wait timed out
      */
     public List<T> take(long millis) throws InterruptedException {
+      if (first.isPresent()) {
+        List<T> present = List.of(first.get());
+        first = Optional.empty();
+        return present;
+      }
       synchronized (Feed.this) {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         while (next == count) {

@@ -30,7 +30,9 @@ import sys.storage.raft.etcd.api.TxnRequest;
 final class LogEntrySummarizer {
 
   /** Longer keys and values are truncated, because the page has no room for them. */
-  private static final int MAX_SHOWN_BYTES = 64;
+  private static final int MAX_SHOWN_CHARACTERS = 64;
+
+  private static final int MAX_CHARACTER_BYTES = 4;
 
   private LogEntrySummarizer() {}
 
@@ -81,9 +83,12 @@ final class LogEntrySummarizer {
 
   /** Decodes the bytes as UTF-8. Invalid bytes appear as the replacement character. */
   private static String text(ByteString bytes) {
-    return bytes.size() <= MAX_SHOWN_BYTES
-        ? bytes.toString(StandardCharsets.UTF_8)
-        : bytes.substring(0, MAX_SHOWN_BYTES).toString(StandardCharsets.UTF_8) + "…";
+    int enough = (MAX_SHOWN_CHARACTERS + 1) * MAX_CHARACTER_BYTES;
+    String text =
+        bytes.substring(0, Math.min(bytes.size(), enough)).toString(StandardCharsets.UTF_8);
+    return text.codePointCount(0, text.length()) <= MAX_SHOWN_CHARACTERS
+        ? text
+        : text.substring(0, text.offsetByCodePoints(0, MAX_SHOWN_CHARACTERS)) + "…";
   }
 
   private static KeyScopedEntrySummary command(Entry entry) {

@@ -37,9 +37,11 @@ final class MemberEventStreamClient {
   /**
    * Passes on a member's reports until its stream ends.
    *
+   * @param alive runs for each line, also for one that only keeps the stream open
    * @return false if the member does not respond
    */
-  boolean follow(MemberId member, Consumer<MemberObservation> taker) throws InterruptedException {
+  boolean follow(MemberId member, Runnable alive, Consumer<MemberObservation> taker)
+      throws InterruptedException {
     URI client = addresses.client(member);
     NodeHttpClient.Answer answer;
     try {
@@ -49,7 +51,7 @@ final class MemberEventStreamClient {
     }
     try (InputStream body = answer.body()) {
       if (answer.status() == OK) {
-        pass(body, taker);
+        pass(body, alive, taker);
         return true;
       }
     } catch (IOException e) {
@@ -58,9 +60,11 @@ final class MemberEventStreamClient {
     return false;
   }
 
-  private static void pass(InputStream body, Consumer<MemberObservation> taker) throws IOException {
+  private static void pass(InputStream body, Runnable alive, Consumer<MemberObservation> taker)
+      throws IOException {
     try (var lines = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        alive.run();
         if (line.startsWith(DATA)) {
           byte[] event = line.substring(DATA.length()).getBytes(StandardCharsets.UTF_8);
           taker.accept(MemberObservation.of(Json.read(event, MemberEvent.class)));

@@ -134,4 +134,9 @@ public final class MemberFeed extends Feed<MemberObservation> implements MemberL
         running.map(member -> entries.read(member.storage.log(), core)).orElse(List.of()),
         notices);
   }
+
+  @Override
+  protected MemberObservation stateOf(MemberObservation item) {
+    return new MemberObservation(item.status(), item.log(), List.of());
+  }
 }

@@ -40,6 +40,11 @@ public record MemberObservation(
         status, log.stream().map(entry -> entry.shown(mayRead)).toList(), notices);
   }
 
+  /** Returns whether a leader has heard from a peer lately, whatever its election timeout is. */
+  static boolean isHeard(NodeStatus.Peer peer) {
+    return peer.active() && peer.millisSinceContact() < ClusterStateAggregator.SILENT_MILLIS;
+  }
+
   /** Returns whether the two states differ in anything that the web page displays. */
   boolean differs(MemberObservation other) {
     return !shownFacts().equals(other.shownFacts());
@@ -55,6 +60,8 @@ public record MemberObservation(
         status.configuration(),
         status.commitIndex(),
         status.lastIndex(),
-        status.peers().stream().map(peer -> List.of(peer.member(), peer.active())).toList());
+        status.peers().stream()
+            .map(peer -> List.of(peer.member(), peer.active(), isHeard(peer)))
+            .toList());
   }
 }

@@ -3,6 +3,8 @@
 
 /** Numbers of the members, each of which has a column; the simulated clusters have room for five. */
 let columns = [0, 1, 2, 3, 4];
+/** The members' names by their numbers. A simulated member has only its number. */
+let names = {};
 const ROWS = 6;
 
 /** An element; children that are strings are text and nothing else. */
@@ -18,20 +20,25 @@ function letter(value) {
   return value < 1 ? "nothing" : (value > 26 ? letter(Math.floor((value - 1) / 26)) : "") + String.fromCharCode(97 + (value - 1) % 26);
 }
 
-const setOf = numbers => `{${numbers.join(",")}}`;
+const nameOf = number => names[number] ?? String(number);
+const setOf = numbers => `{${numbers.map(nameOf).join(",")}}`;
 const colour = (element, term) => element.style.setProperty("--term", `var(--t${term % 6})`);
 
-const PARTS = { DOWN: "down", SILENT: "no answer", REMOVED: "removed", BLANK: "new", LEARNER: "learner", FOLLOWER: "follower", CANDIDATE: "candidate", LEADER: "leader" };
+const PARTS = { DOWN: "down", SILENT: "no answer", UNKNOWN: "unknown", REMOVED: "removed", BLANK: "new", LEARNER: "learner", FOLLOWER: "follower", CANDIDATE: "candidate", LEADER: "leader" };
 
 function drawMember(number, member) {
-  const circle = make("b", "", String(number));
-  const box = make("div", `member ${member ? member.part.toLowerCase() : "absent"}`, make("span", "", member ? PARTS[member.part] : "\u00a0"), circle, member && member.term ? `term ${member.term}` : "\u00a0");
+  const name = nameOf(number);
+  const circle = make("b", "", /(?<!\d)\d{1,3}$/.exec(name)?.[0] ?? [...name].slice(0, 2).join(""));
+  const label = name === circle.textContent ? "" : make("span", "name", name);
+  const box = make("div", `member ${member ? member.part.toLowerCase() : "absent"}`, make("span", "", member ? PARTS[member.part] : "\u00a0"), circle, label, member && member.term ? `term ${member.term}` : "\u00a0");
   if (member && member.term) colour(box, member.term);
   return box;
 }
 
+const isUnheard = member => member.part === "SILENT" || member.part === "UNKNOWN";
+
 /** Whether a member's log is an old one, which its disk held when it was seen last. */
-const isGone = member => member.part === "DOWN" || member.part === "SILENT";
+const isGone = member => member.part === "DOWN" || isUnheard(member);
 
 /** A client's command as the box of an entry has room for it. */
 function commandText({ kind, key, text }) {
@@ -44,7 +51,7 @@ function entryText(content) {
   if ("value" in content) return `k = ${letter(content.value)}`;
   if (!("voters" in content)) return "·";
   if (content.outgoing.length) return "old + new";
-  if (content.learners.length) return `learner${content.learners.length > 1 ? "s" : ""} ${content.learners.join(",")}`;
+  if (content.learners.length) return `learner${content.learners.length > 1 ? "s" : ""} ${content.learners.map(nameOf).join(",")}`;
   return `list of ${content.voters.length}`;
 }
 
@@ -54,7 +61,7 @@ function entryTitle(entry) {
     : "kind" in content ? `a client's command, ${commandText(content)}`
     : !("voters" in content) ? "an internal entry (a new leader's first entry, or a setting)"
     : content.outgoing.length ? `the old and the new list of voters; a commit needs a majority of both ${setOf(content.outgoing)} and ${setOf(content.voters)}`
-    : `a list of voters; a commit needs a majority of ${setOf(content.voters)}` + (content.learners.length ? `. Learners copy the log but cannot vote yet: ${content.learners.join(", ")}` : "");
+    : `a list of voters; a commit needs a majority of ${setOf(content.voters)}` + (content.learners.length ? `. Learners copy the log but cannot vote yet: ${content.learners.map(nameOf).join(", ")}` : "");
   return `Entry ${index}, term ${term}: ${what}`;
 }
 
@@ -109,11 +116,11 @@ function drawMajority(majority) {
 const decides = claim => claim.majorities.every(it => it.reached);
 
 /** The voters that count towards a claim, as text. */
-const supporters = claim => setOf([...new Set(claim.majorities.flatMap(it => it.agree))].sort());
+const supporters = claim => setOf([...new Set(claim.majorities.flatMap(it => it.agree))].sort((a, b) => a - b));
 
 function drawClaim(claim) {
   const needs = `a majority of ${claim.majorities.length > 1 ? "both lists" : setOf(claim.majorities[0].voters)}`;
-  const words = claim.leads ? `Member ${claim.member} is leader. To commit, it needs ${needs}:`
+  const words = claim.leads ? `Member ${nameOf(claim.member)} is leader. To commit, it needs ${needs}:`
     : decides(claim) ? `${supporters(claim)} has no leader yet, but enough votes to elect one:`
     : `${supporters(claim)} cannot elect a leader without ${needs}:`;
   return make("div", "claim", make("p", "", words), ...claim.majorities.map(drawMajority));
@@ -130,28 +137,48 @@ function drawRequest(request) {
   return request.lost ? line("no", "✗", "Write ", make("s", "", value), told, ". ", make("b", "no", "Lost.")) : line("yes", "✓", `Write ${value}${told}`);
 }
 
+/** The acknowledged writes that the log of a claim's member holds. */
+function writesOf(claim, moment) {
+  const { log } = moment.frame.members.find(it => it.number === claim.member);
+  return moment.requests.filter(it => it.write && log.some(entry => entry.index === it.index && entry.content.value === it.value));
+}
+
+/** What two majorities have done, or could do. */
+function conflict(one, other, moment) {
+  const pair = writesOf(one, moment).flatMap(mine => writesOf(other, moment).map(theirs => [mine, theirs]))
+    .findLast(([mine, theirs]) => mine.index === theirs.index && mine !== theirs);
+  if (!pair) return `${supporters(one)} and ${supporters(other)} can each make progress without the other knowing.`;
+  const reads = pair.map(write => moment.requests.find(it => !it.write && it.answeredBy !== null && it.value === write.value));
+  const [first, second] = reads.map(it => it && `read ${letter(it.value)} from member ${it.answeredBy}`);
+  return `Entry ${pair[0].index} is “${valueOf(pair[0])}” for ${supporters(one)} and “${valueOf(pair[1])}” for ${supporters(other)}. `
+    + (first && second ? `One client ${first}, and another ${second}.` : "Both clients were told “written”.");
+}
+
+/** Without a majority in sight, a real member cannot tell whether the others carry on. */
+function unknownOutcome({ frame, self }) {
+  const silent = frame.members.filter(it => it.part === "SILENT").map(it => nameOf(it.number));
+  if (silent.includes(self)) return ["bad", "The state of the cluster is unknown.", `${self} does not answer. Open the page of another member.`];
+  if (!silent.length) return ["", "Waiting for the members' reports.", ""];
+  return ["bad", "No leader with a majority answers.", `${self} gets no answer from ${silent.join(", ")}. A silent member is down, or cut off from ${self} and perhaps still working.`];
+}
+
 /** What the majorities come to, in a sentence. */
 function outcome(moment) {
-  const { claims, sides } = moment.frame;
+  const { claims, members, sides } = moment.frame;
   const deciding = claims.filter(decides);
   const written = moment.requests.filter(it => it.write && it.index !== null);
   const lost = moment.requests.filter(it => it.lost);
-  const names = deciding.map(supporters);
-  if (sides.length > 1 && deciding.length > 1) {
-    const twice = written.filter(it => written.some(other => other !== it && other.index === it.index));
-    const conflict = rest => ["bad", "Two majorities with no member in common.", rest];
-    if (twice.length < 2) return conflict(`${names[0]} and ${names[1]} can each make progress without the other knowing.`);
-    const [one, other] = twice.map(write => moment.requests.find(it => !it.write && it.answeredBy !== null && it.value === write.value));
-    return conflict(`Entry ${twice[0].index} is “${valueOf(twice[0])}” for ${names[0]} and “${valueOf(twice[1])}” for ${names[1]}. ` + (one && other
-      ? `One client read ${letter(one.value)} from member ${one.answeredBy}, and another read ${letter(other.value)} from member ${other.answeredBy}.`
-      : "Both clients were told “written”."));
-  }
-  if (lost.length) return ["bad", `A write is lost: ${lost.map(valueOf).join(", ")}.`, "Its client had been told “written”."];
-  if (sides.length > 1 && deciding.length === 1) return ["good", `Only ${names[0]} can make progress.`, "Other clients have to wait."];
-  if (!deciding.length) return ["", "Nothing can be committed.", "Writes wait until enough members can reach each other."];
+  if (deciding.length > 1) return ["bad", "Two majorities with no member in common.", conflict(deciding[0], deciding[1], moment)];
+  if (lost.length) return ["bad", `${lost.length > 1 ? "Writes are" : "A write is"} lost: ${lost.map(valueOf).join(", ")}.`, `${lost.length > 1 ? "Their clients" : "Its client"} had been told “written”.`];
+  if (!deciding.length && members.some(isUnheard)) return unknownOutcome(moment);
+  if (!deciding.length) return ["", "Nothing can be committed.", "Writes wait until a leader has a majority."];
+  if (sides.length > 1 || claims.length > 1) return ["good", `Only ${supporters(deciding[0])} can make progress.`, "Other clients have to wait."];
   if (!deciding[0].leads) return ["", "No leader yet.", "Writes wait until one is elected."];
   const leader = `One leader, backed by a majority${deciding[0].majorities.length > 1 ? " of both lists" : ""}.`;
-  return written.length > 1 ? ["good", leader, "No acknowledged write is lost."] : ["", leader, ""];
+  const silent = members.filter(it => it.part === "SILENT").map(it => nameOf(it.number));
+  if (silent.length) return ["", leader, `No answer from ${silent.join(", ")}.`];
+  const agree = new Set(written.map(it => it.index)).size === written.length;
+  return written.length > 1 && agree ? ["good", leader, "No acknowledged write is lost."] : ["", leader, ""];
 }
 
 /** The checker sees only the clients' answers, so it can pass while the logs already conflict. */
@@ -188,7 +215,7 @@ function panel(title, mode, { press, copy } = {}) {
     button.onclick = copy;
     head.append(button);
   }
-  const root = make("section", "cluster", head, scene, claims, result, requests, end);
+  const root = make("section", "cluster", head, scene, claims, requests, make("div", "verdicts", result, end));
   root.dataset.mode = mode;
 
   function begin(moment) {
@@ -197,6 +224,7 @@ function panel(title, mode, { press, copy } = {}) {
 
   function show(moment, cuts) {
     const { frame } = moment;
+    names = moment.names ?? {};
     root.style.setProperty("--columns", columns.length);
     members.replaceChildren(make("span"), ...columns.map(number => drawMember(number, frame.members.find(it => it.number === number))));
     logs.replaceChildren(...drawLogs(frame.members, first));
@@ -205,7 +233,7 @@ function panel(title, mode, { press, copy } = {}) {
       place.classList.toggle("cut", cuts.includes(at + 1));
     });
     claims.replaceChildren(...frame.claims.map(drawClaim));
-    requests.replaceChildren(...(moment.told ? moment.told.map(it => make("li", "", it)) : moment.requests.slice(-4).map(drawRequest)));
+    requests.replaceChildren(...(moment.told ? moment.told.map(it => make("li", "", `${it.time} ${it.text}`)) : moment.requests.slice(-4).map(drawRequest)));
     const [look, strong, rest] = outcome(moment);
     result.className = `outcome ${look}`;
     result.replaceChildren(make("b", "", strong), ` ${rest}`);

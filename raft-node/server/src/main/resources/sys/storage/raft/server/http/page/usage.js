@@ -70,23 +70,44 @@ function clientTable(clients) {
   ]));
 }
 
+const HISTORY = "History is the memory that past changes take: a small record of each, and the values that were replaced or deleted.";
+
+let counting = null;
+let usageAllowed = null;
+
+function forgetUsage() {
+  counting?.abort();
+  trail = [""];
+  usageAllowed = null;
+  byId("up").hidden = true;
+  byId("tables").replaceChildren();
+}
+
+function allowUsage(allowed) {
+  if (allowed === usageAllowed) return;
+  forgetUsage();
+  usageAllowed = allowed;
+  byId("count").disabled = !allowed;
+  byId("counted").textContent = allowed ? "The member counts only when you ask." : "Sign in as a user with the role root to count.";
+}
+
 async function countUsage(wanted) {
   if (byId("count").disabled) return;
+  const { signal } = counting = new AbortController();
   byId("count").disabled = true;
   byId("counted").textContent = "Counting…";
   try {
-    const response = await fetch(`usage?prefix=${encodeURIComponent(wanted.at(-1))}`);
-    if (response.status === 401 || response.status === 403) throw new Error("sign in as a user with the role root");
+    const response = await fetch(`usage?prefix=${encodeURIComponent(wanted.at(-1))}`, { headers: loginHeaders, signal });
     const report = await response.json();
     if (!response.ok) throw new Error(report.detail);
     trail = wanted;
     byId("up").hidden = trail.length === 1;
     byId("counted").textContent = [`${trail.at(-1) || "All keys"} at revision ${report.revision}.`, ...report.notes].join(" ");
-    byId("tables").replaceChildren(prefixTable(report), ...quotaTables(report.quotas), clientTable(report.clients), ...holderTables(report));
+    byId("tables").replaceChildren(prefixTable(report), make("p", "faint", HISTORY), ...quotaTables(report.quotas), clientTable(report.clients), ...holderTables(report));
   } catch (error) {
-    byId("counted").textContent = `The count failed: ${error.message}.`;
+    if (!signal.aborted) byId("counted").textContent = `The count failed: ${error.message}.`;
   } finally {
-    byId("count").disabled = false;
+    byId("count").disabled = !usageAllowed;
   }
 }
 

@@ -159,8 +159,6 @@ class UsersTest {
     URI api = cluster.follower().api();
     String html = "text/html";
     expect(200, Http.get(api.resolve("/"), "Accept", html));
-    expect(401, Http.get(api.resolve("/?sign-in=true"), "Accept", html));
-    expect(200, Http.get(api.resolve("/?sign-in=true"), "Accept", html, "Authorization", ALICE));
     try (var nobody = new EventReader(api.resolve("/events"));
         var alice = new EventReader(api.resolve("/events"), "Authorization", ALICE)) {
       expect(200, Http.put(api.resolve("/kv/b"), "hidden", "Authorization", ROOT));

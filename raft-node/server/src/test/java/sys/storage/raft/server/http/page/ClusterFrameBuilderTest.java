@@ -70,7 +70,7 @@ class ClusterFrameBuilderTest {
                 member(0, "leader", 2, Optional.of(0), List.of(1, 2)),
                 member(1, "leader", 3, Optional.of(1), List.of(2)),
                 member(2, "follower", 2, Optional.of(0), List.of()))
-            .shown(_ -> true)
+            .shown(Viewer.ANYBODY, _ -> true)
             .frame();
     assertThat(frame.claims()).extracting(Claim::member).containsExactly(0, 1);
     assertThat(frame.claims())
@@ -87,7 +87,7 @@ class ClusterFrameBuilderTest {
                 member(0, "leader", 2, Optional.of(0), List.of(1, 2)),
                 member(1, "candidate", 3, Optional.empty(), List.of()),
                 member(2, "follower", 3, Optional.empty(), List.of()))
-            .shown(_ -> true)
+            .shown(Viewer.ANYBODY, _ -> true)
             .frame();
     assertThat(frame.members())
         .extracting(ClusterDisplayFrame.Member::part)
@@ -100,9 +100,9 @@ class ClusterFrameBuilderTest {
   @Test
   void keysAreShownToWhoMayReadThemAlone() {
     ClusterObservation sight = sight(Set.of(), member(0, "leader", 2, Optional.of(0), List.of()));
-    assertThat(content(sight.shown(key -> key.equals(SECRET.key()))))
+    assertThat(content(sight.shown(Viewer.ANYBODY, key -> key.equals(SECRET.key()))))
         .isEqualTo(new Content.Command("put", Optional.of("k"), Optional.of("v")));
-    ClusterObservation.Shown hidden = sight.shown(_ -> false);
+    ClusterObservation.Shown hidden = sight.shown(Viewer.ANYBODY, _ -> false);
     assertThat(hidden.keysHidden()).isTrue();
     assertThat(content(hidden))
         .isEqualTo(new Content.Command("put", Optional.empty(), Optional.empty()));
@@ -115,7 +115,8 @@ class ClusterFrameBuilderTest {
   @Test
   void membersWhoseNamesHaveNoNumbersGetTheirPlaces() {
     var sight = new ClusterObservation(1, "left", Map.of("left", lone()), Set.of(), List.of());
-    assertThat(sight.shown(_ -> true).names()).isEqualTo(Map.of(0, "left", 1, "right"));
+    assertThat(sight.shown(Viewer.ANYBODY, _ -> true).names())
+        .isEqualTo(Map.of(0, "left", 1, "right"));
   }
 
   private static MemberObservation lone() {
@@ -129,5 +130,41 @@ class ClusterFrameBuilderTest {
             .build(),
         List.of(),
         List.of());
+  }
+
+  @Test
+  void aMemberThatHasNeverReportedIsSilentOrUnknown() {
+    ClusterDisplayFrame frame =
+        sight(Set.of("demo-1"), member(0, "follower", 2, Optional.of(1), List.of()))
+            .shown(Viewer.ANYBODY, _ -> true)
+            .frame();
+
+    assertThat(frame.members())
+        .extracting(ClusterDisplayFrame.Member::part)
+        .containsExactly(Part.FOLLOWER, Part.SILENT, Part.UNKNOWN);
+  }
+
+  /** With a long election timeout, a leader calls a peer active long after its last message. */
+  @Test
+  void aSilentMemberCountsOnlyIfTheLeaderHasJustHeardIt() {
+    var peers =
+        List.of(
+            new NodeStatus.Peer(ALL.get(1), "replicate", 5, 0, true, true, 10),
+            new NodeStatus.Peer(ALL.get(2), "replicate", 5, 0, true, true, 5_000));
+    var leader =
+        new NodeStatusBuilder(ALL.getFirst(), NodeStatus.ACTIVE, "leader")
+            .cluster(
+                Optional.of(new UUID(1, 1)),
+                new ConfigurationView(1, true, ALL, List.of(), List.of(), List.of()))
+            .term(2, Optional.of(ALL.getFirst()))
+            .peers(peers)
+            .build();
+
+    ClusterDisplayFrame frame =
+        sight(Set.of("demo-1", "demo-2"), new MemberObservation(leader, List.of(), List.of()))
+            .shown(Viewer.ANYBODY, _ -> true)
+            .frame();
+
+    assertThat(frame.claims().getFirst().majorities().getFirst().agree()).containsExactly(0, 1);
   }
 }

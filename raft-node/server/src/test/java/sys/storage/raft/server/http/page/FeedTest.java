@@ -23,6 +23,11 @@ class FeedTest {
       this.taker = taker;
       return () -> deeds.add("end");
     }
+
+    @Override
+    protected Integer stateOf(Integer item) {
+      return -item;
+    }
   }
 
   @Test
@@ -60,6 +65,19 @@ class FeedTest {
       earlier.accept(1);
       feed.taker.accept(2);
       assertThat(reader.take(WAIT_MILLIS)).containsExactly(2);
+    }
+  }
+
+  @Test
+  void aLateReaderStartsWithThePresentState() throws Exception {
+    try (var early = feed.read()) {
+      List.of(1, 2, 3).forEach(feed.taker);
+      try (var late = feed.read()) {
+        feed.taker.accept(4);
+        assertThat(late.take(WAIT_MILLIS)).containsExactly(-3);
+        assertThat(late.take(WAIT_MILLIS)).containsExactly(4);
+      }
+      assertThat(early.take(WAIT_MILLIS)).containsExactly(1, 2, 3, 4);
     }
   }
 }
