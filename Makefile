@@ -67,9 +67,9 @@ docker-push: build ## push the images to a registry: REGISTRY=HOST/PATH
 	@[ -n "$(REGISTRY)" ] || { echo "docker-push: set REGISTRY to the registry to push to, for example registry.example.com/team" >&2; exit 2; }
 	@BASE_IMAGE='$(BASE_IMAGE)' IMAGE_TAG='$(IMAGE_TAG)' scripts/release/images '$(REGISTRY)'
 
-# If a deploy target is requested along with a build, report a missing cluster before the build.
+# Report a missing cluster before a build, unless the same command creates the cluster.
 ifneq ($(filter deploy-operator deploy,$(MAKECMDGOALS)),)
-build: cluster-there
+build: $(if $(filter setup-kind,$(MAKECMDGOALS)),,cluster-there)
 endif
 # Unless a tag is given, scripts/run/deploy takes the one that the images were built with.
 DEPLOY = IMAGE_TAG='$(if $(filter file,$(origin IMAGE_TAG)),$(tag),$(IMAGE_TAG))' scripts/run/deploy
@@ -77,8 +77,9 @@ cluster-there:
 	@scripts/run/deploy check
 
 KIND_CLUSTER ?= raftcluster
-setup-kind: docker-build ## create a kind cluster and load the images into it
-	@command -v kind >/dev/null || { echo "setup-kind: kind is not installed: https://kind.sigs.k8s.io. Alternatively, run make demo, which needs no Kubernetes, or make deploy-operator on any other cluster" >&2; exit 2; }
+kind-there:
+	@for tool in kind kubectl; do command -v $$tool >/dev/null || { echo "setup-kind: $$tool is not installed, see docs/start/kind.md. Alternatively, run make demo, which needs no Kubernetes, or make deploy-operator on any other cluster" >&2; exit 2; }; done
+setup-kind: kind-there docker-build ## create a kind cluster and load the images into it
 	kind get clusters | grep -qx '$(KIND_CLUSTER)' || kind create cluster --name '$(KIND_CLUSTER)' --wait 120s
 	kind export kubeconfig --name '$(KIND_CLUSTER)'
 	for image in raft-node raft-operator; do kind load image-archive target/images/$$image.tar --name '$(KIND_CLUSTER)' || exit 1; done

@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>sys.storage</groupId>
   <artifactId>raftcluster</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <packaging>pom</packaging>
   <name>RaftCluster</name>
   <description>A Kubernetes operator for Raft, and the replicated key-value node that it runs</description>
@@ -65,7 +65,7 @@
     <cel.version>0.15.0</cel.version>
     <luaj.version>3.0.1</luaj.version>
     <errorprone.version>2.53.0</errorprone.version>
-    <fabric8.version>7.5.2</fabric8.version>
+    <fabric8.version>7.9.0</fabric8.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <grpc.version>1.86.0</grpc.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -74,6 +74,7 @@
     <javalin.version>7.3.0</javalin.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jetty.version>12.1.16</jetty.version>
+    <!-- From 5.3 on, the SDK exits as soon as it gives up its Lease, before the operator has cleaned up. -->
     <josdk.version>5.2.3</josdk.version>
     <jqwik.version>1.9.3</jqwik.version>
     <awssdk.version>2.61.10</awssdk.version>

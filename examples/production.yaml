@@ -6,7 +6,7 @@ metadata:
   name: production
 spec:
   replicas: 3
-  image: local/raft-node:0.6.0
+  image: local/raft-node:0.7.0
   storageSize: 10Gi
   # Replace a member whose Kubernetes node has been lost for ten minutes, and keep voters apart.
   healing: {afterSeconds: 600}

@@ -4,7 +4,7 @@ replicas: 2
 image:
   # The repository that make docker-push pushes to, such as registry.example.com/team/raft-operator.
   repository: docker.io/local/raft-operator
-  # If empty, the tag is the operator's version, 0.6.0.
+  # If empty, the tag is the operator's version, 0.7.0.
   tag: ""
   # For local/raft-operator, IfNotPresent becomes Never, because you load that image yourself.
   pullPolicy: IfNotPresent

@@ -11,8 +11,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
   <dependencies>
-    <dependency><groupId>sys.storage</groupId><artifactId>raft-client</artifactId><version>0.6.0</version></dependency>
-    <dependency><groupId>sys.storage</groupId><artifactId>linearizability</artifactId><version>0.6.0</version><scope>test</scope></dependency>
+    <dependency><groupId>sys.storage</groupId><artifactId>raft-client</artifactId><version>0.7.0</version></dependency>
+    <dependency><groupId>sys.storage</groupId><artifactId>linearizability</artifactId><version>0.7.0</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>6.1.3</version><scope>test</scope></dependency>
   </dependencies>
   <build>

@@ -39,7 +39,7 @@ spec:
     helm:
       valuesObject:
         # With a tag of its own, the cluster does not change together with the operator.
-        image: {repository: registry.example.com/team/raft-node, tag: 0.6.0}
+        image: {repository: registry.example.com/team/raft-node, tag: 0.7.0}
         spec: {replicas: 3}
   syncPolicy:
     automated: {prune: true, selfHeal: true}

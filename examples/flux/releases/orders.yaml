@@ -20,7 +20,7 @@ spec:
   driftDetection: {mode: enabled}
   values:
     # With a tag of its own, the cluster does not change together with the operator.
-    image: {repository: registry.example.com/team/raft-node, tag: 0.6.0}
+    image: {repository: registry.example.com/team/raft-node, tag: 0.7.0}
     spec: {replicas: 3}
   healthCheckExprs:
     - apiVersion: storage.sys/v1

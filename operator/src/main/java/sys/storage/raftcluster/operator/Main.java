@@ -35,7 +35,7 @@ import sys.storage.raftcluster.operator.process.clients.KubeClients;
 @Command(
     name = "raft-operator",
     mixinStandardHelpOptions = true,
-    version = "raft-operator 0.6.0",
+    version = "raft-operator 0.7.0",
     sortOptions = false,
     description =
         "Manages RaftClusters: creates their members and changes membership through joint"

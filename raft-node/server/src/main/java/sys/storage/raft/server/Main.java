@@ -69,7 +69,7 @@ import sys.storage.raft.tools.command.VotersCommand;
 @Command(
     name = "raft-node",
     mixinStandardHelpOptions = true,
-    version = "raft-node 0.6.0",
+    version = "raft-node 0.7.0",
     description = "A member of a replicated key-value store.",
     sortOptions = false,
     footer = {

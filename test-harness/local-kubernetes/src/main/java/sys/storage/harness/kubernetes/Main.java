@@ -19,7 +19,7 @@ import sys.storage.harness.kubernetes.kubelet.ImageCatalog;
 @Command(
     name = "local-kubernetes",
     mixinStandardHelpOptions = true,
-    version = "0.6.0",
+    version = "0.7.0",
     description = {
       "A Kubernetes control plane in one process: API server, controllers, and a kubelet that runs containers as processes.",
       "Prints one line when it is ready: \"ready KUBECONFIG=PATH HOSTS=PATH\"."

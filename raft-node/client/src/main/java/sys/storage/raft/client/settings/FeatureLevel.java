@@ -10,9 +10,8 @@ import java.util.Arrays;
  * add a constant with the next number, and name its release in docs/operate/upgrade.md. If entries
  * are executed differently from then on, name the old way in the engine's {@code Formerly}.
  *
- * <p>The releases 0.2.0 to 0.6.0 have the levels 10 to 14, in that order, and the next one has 15.
- * Earlier builds have no release number: commit 28b8301 has level 1, 9b0511d4 has level 4, and
- * 8df3dd63 has level 8.
+ * <p>The releases 0.2.0 to 0.7.0 have the levels 10 to 15, in that order. Earlier builds have no
+ * release number: commit 28b8301 has level 1, 9b0511d4 has level 4, and 8df3dd63 has level 8.
  */
 public enum FeatureLevel {
   /** Leases, and the commands of the etcd API. */

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
     name = "bin/lab",
     description = "The RaftCluster laboratory: a local test cluster, and experiments to run on it.",
     mixinStandardHelpOptions = true,
-    version = "raftcluster 0.6.0",
+    version = "raftcluster 0.7.0",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       DemoCommand.class,

@@ -21,8 +21,11 @@ final class Measurements {
   private final Map<String, Long> residentBytes = new LinkedHashMap<>();
   private OptionalLong memoryLimitBytes = OptionalLong.empty();
   private Optional<ProcessorUse.Seen> processor = Optional.empty();
+  private final List<Kill> kills = new ArrayList<>();
   private int clients;
   private long totalNanos;
+
+  record Kill(String victim, long atNanos) {}
 
   void ready(Window window) {
     ready = Optional.of(window);
@@ -39,6 +42,15 @@ final class Measurements {
 
   void leaderKill(Window window) {
     leaderKill = Optional.of(window);
+  }
+
+  /** Records that a process was killed, as "the leader" or "the operator". */
+  void kill(String victim, long atNanos) {
+    kills.add(new Kill(victim, atNanos));
+  }
+
+  List<Kill> kills() {
+    return List.copyOf(kills);
   }
 
   void scaleOut(Window window) {

@@ -7,32 +7,39 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import sys.storage.harness.linearizability.picture.Svg;
+import sys.storage.harness.testbed.figures.Pauses;
 import sys.storage.harness.testbed.figures.Throughput;
 import sys.storage.harness.testbed.figures.Window;
+import sys.storage.harness.testbed.history.Operation;
 import sys.storage.harness.testbed.picture.Chart;
 
 /**
- * Draws a run as an SVG chart: acknowledged writes per second over time, with the steps below. The
- * SVG is self-contained, and follows the viewer's light or dark colour scheme.
+ * Draws a run as an SVG chart: its verdict, the acknowledged writes per second with the kills, and
+ * the steps with their pauses. The SVG is self-contained, and follows the viewer's light or dark
+ * colour scheme.
  */
 public final class Picture {
 
   private static final int WIDTH = 960;
   private static final int LEFT = 56;
   private static final int RIGHT = 16;
-  private static final int TOP = 24;
+  private static final int TOP = 72;
   private static final int CHART = 170;
   private static final int ROW = 20;
   private static final int BUCKETS = 220;
   private static final String CSS =
       """
-      .writes { fill: var(--good) } .step { fill: var(--panel); stroke: var(--blue) }
+      .verdict { font-size: 16px; font-weight: 600 } .passed { fill: var(--good) }
+      .failed, text.kill { fill: var(--bad) } line.kill { stroke: var(--bad); stroke-dasharray: 4 3 }
+      .writes { fill: var(--good); opacity: .6 } .step { fill: var(--panel); stroke: var(--blue) }
       """;
 
   private final Window load;
   private final double[] series;
   private final List<Step> steps;
   private final int clients;
+  private final DemoResult result;
+  private final Pauses pauses;
 
   /** A note on the CPU usage of other processes; empty unless the machine was busy. */
   private final String others;
@@ -43,6 +50,8 @@ public final class Picture {
   }
 
   private Picture(DemoResult result, Window load) {
+    this.result = result;
+    this.pauses = Pauses.of(result.operations());
     this.load = load;
     this.series = Throughput.series(result.operations(), load, BUCKETS);
     this.steps =
@@ -66,21 +75,51 @@ public final class Picture {
             height,
             "Acknowledged writes per second while a cluster is scaled and killed",
             Chart.CSS + CSS);
+    svg.text(result.passed() ? "verdict passed" : "verdict failed", LEFT, 22, verdict());
     svg.text(
         "faint",
         LEFT,
-        TOP - 10,
-        "acknowledged writes per second, %d clients that send requests back to back%s"
-            .formatted(clients, others));
+        42,
+        "Acknowledged writes per second of %d clients%s%s".formatted(clients, sharing(), others));
     svg.text("faint", 4, TOP + 4, String.format(Locale.ROOT, "%,.0f", highest));
     svg.text("faint", 4, TOP + CHART, "0");
     svg.line("line", LEFT, TOP + CHART, WIDTH - RIGHT, TOP + CHART);
     svg.raw("<path class=\"writes\" d=\"%s\"/>".formatted(area(highest)));
     seconds(svg);
+    result.measured().kills().forEach(kill -> kill(svg, kill));
     for (int i = 0; i < steps.size(); i++) {
       step(svg, steps.get(i), TOP + CHART + 28 + ROW * i);
     }
     return svg.end();
+  }
+
+  /** Memory is known only for members on this machine. */
+  private String sharing() {
+    return result
+        .measured()
+        .processor()
+        .filter(_ -> !result.measured().residentBytes().isEmpty())
+        .map(it ->
+            ". They share %d cores with all members, so each further member lowers the rate"
+                .formatted(it.cores()))
+        .orElse("");
+  }
+
+  private String verdict() {
+    long writes = result.operations().stream().filter(Operation::acknowledgedPut).count();
+    return result.passed()
+        ? String.format(
+            Locale.ROOT,
+            "None of %,d acknowledged writes was lost. The longest pause was %s.",
+            writes,
+            Narrator.seconds(pauses.longestNanos(load)))
+        : "The demo failed: see its report.";
+  }
+
+  private void kill(Svg svg, Measurements.Kill kill) {
+    int x = x(kill.atNanos());
+    svg.line("kill", x, TOP - 14, x, TOP + CHART);
+    svg.text("kill end", x - 4, TOP - 5, kill.victim() + " is killed");
   }
 
   private String area(double highest) {
@@ -109,7 +148,9 @@ public final class Picture {
     int from = x(step.window().fromNanos());
     int to = Math.max(from + 2, x(Math.min(step.window().toNanos(), load.toNanos())));
     svg.rect("step", from, y, to - from, ROW - 6);
-    String label = step.name() + ", " + Narrator.seconds(step.window().nanos());
+    String label =
+        "%s: longest pause %s"
+            .formatted(step.name(), Narrator.seconds(pauses.longestNanos(step.window())));
     boolean left = to > WIDTH / 2;
     svg.text(left ? "end" : "", left ? from - 6 : to + 6, y + ROW - 9, label);
   }

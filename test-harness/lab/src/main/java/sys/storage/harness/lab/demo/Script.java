@@ -122,6 +122,7 @@ final class Script {
         measured::leaderKill,
         () -> {
           laboratory.kill(leader.pod());
+          measured.kill("the leader", history.nowNanos());
           MemberView next =
               Await.value(
                   "another leader",
@@ -171,6 +172,7 @@ final class Script {
           () -> moment.hasStruck() || cluster.isReady(to),
           cluster::describe);
       if (moment.hasStruck()) {
+        measured.kill("the operator", history.nowNanos());
         narrator.command(command);
       }
     }

@@ -77,7 +77,7 @@ class MovedFolderTest {
 
   @Test
   void theProgramsRunWithTheJarsOfTheirOwnFolder() throws Exception {
-    assertThat(run("bin/raft-node", "--version")).isEqualTo(new Said(0, "raft-node 0.6.0"));
+    assertThat(run("bin/raft-node", "--version")).isEqualTo(new Said(0, "raft-node 0.7.0"));
     assertThat(run("scripts/run/class-path", "lab").text().split(":", -1))
         .filteredOn(entry -> entry.contains("/target/"))
         .hasSizeGreaterThan(5)
@@ -89,7 +89,7 @@ class MovedFolderTest {
 
   @Test
   void whereAJarIsMissingTheProjectIsToBeBuilt() throws Exception {
-    Files.delete(folder.resolve("raft-node/core/target/raft-core-0.6.0.jar"));
+    Files.delete(folder.resolve("raft-node/core/target/raft-core-0.7.0.jar"));
     Said said = run("bin/raft-node", "--version");
     assertThat(said.exitCode()).isEqualTo(3);
     assertThat(said.text()).contains(BUILD_FIRST).hasLineCount(1);

@@ -20,6 +20,7 @@ class PictureTest {
   void eachStepUnderLoadHasABarAndASentence() throws Exception {
     var measured = new Measurements();
     measured.load(new Window(10 * SECOND, 40 * SECOND));
+    measured.kill("the leader", 15 * SECOND);
     var before = new Step("Start", new Window(0, 5 * SECOND), List.of());
     var scale = new Step("Scale 3 → 5 & wait", new Window(12 * SECOND, 19 * SECOND), List.of());
     var result =
@@ -33,8 +34,9 @@ class PictureTest {
     Document svg = parse(Picture.of(result).orElseThrow());
     assertThat(svg.getElementsByTagName("rect").getLength()).isEqualTo(1);
     assertThat(svg.getDocumentElement().getTextContent())
-        .contains("Scale 3 → 5 & wait, 7.00 s")
-        .doesNotContain("Start");
+        .contains(
+            "Scale 3 → 5 & wait: longest pause 7.00 s", "the leader is killed", "The demo failed")
+        .doesNotContain("Start", "was lost");
   }
 
   @Test

@@ -109,6 +109,15 @@ class InstallCommandsTest {
   }
 
   @Test
+  void oneCommandCreatesTheKindClusterAndDeploysToIt() throws Exception {
+    script("tools/kind", "case $1 in get) ;; create) echo kind-$4 >context ;; esac");
+    script("tools/kubectl", "[ -e context ] || exit 1\n" + KUBECTL);
+
+    assertThat(succeed("rm context; make -s setup-kind deploy"))
+        .contains("image: local/raft-node:latest");
+  }
+
+  @Test
   void afterDockerEnvABuildLoadsMinikubeAndItsTagIsDeployed() throws Exception {
     assertThat(succeed("MINIKUBE_ACTIVE_DOCKERD=mini make -s docker-build tag=0.0.1"))
         .contains(
