@@ -27,10 +27,10 @@ jobs:
       - uses: actions/checkout@v7
       - name: Check that the tag names the version in pom.xml
         run: grep -Fx "  <version>${GITHUB_REF_NAME#v}</version>" pom.xml
-      - name: Install the tools for the base image
+      - name: Install etcdctl, and the tools for the base image
         run: |
           sudo apt-get update
-          sudo apt-get install -y mmdebstrap debian-archive-keyring uidmap
+          sudo apt-get install -y mmdebstrap debian-archive-keyring uidmap etcd-client
           # Without root, mmdebstrap needs a user namespace, which Ubuntu restricts.
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: make suite NAME=test-dist && make release
@@ -38,7 +38,8 @@ jobs:
       - name: Follow the README on kind
         run: |
           kind create cluster --name raftcluster --wait 120s
-          scripts/test/install
+          make deploy-operator
+          scripts/test/follow --installed README.md
       - if: failure()
         run: kubectl describe raftclusters,pods --all-namespaces
       - uses: actions/upload-artifact@v7

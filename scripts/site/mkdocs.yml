@@ -22,6 +22,7 @@ nav:
   - Index: docs/README.md
   - Start:
       - docs/start/raftcluster-or-etcd.md
+      - docs/start/kind.md
       - docs/start/quickstart.md
       - docs/start/install.md
       - docs/start/docker.md
@@ -41,7 +42,9 @@ nav:
   - Operate:
       - docs/operate/production.md
       - docs/operate/clusters.md
+      - docs/operate/storage.md
       - docs/operate/security.md
+      - docs/operate/certificates.md
       - docs/operate/backup.md
       - docs/operate/buckets.md
       - docs/operate/platforms.md
@@ -53,6 +56,7 @@ nav:
       - docs/operate/standalone.md
   - Repair:
       - docs/repair/not-ready.md
+      - docs/repair/slow.md
       - docs/repair/alerts.md
       - docs/repair/messages.md
       - docs/repair/usage-and-undo.md

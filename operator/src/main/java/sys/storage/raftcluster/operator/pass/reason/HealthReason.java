@@ -63,13 +63,13 @@ public enum HealthReason implements Reason {
   STORAGE_GROWTH_REFUSED(
       "StorageGrowthRefused",
       "The storage class does not allow volume expansion, and the message quotes the API"
-          + " server. [Allow expansion, or revert `storageSize`](../operate/production.md).",
+          + " server. [Allow expansion, or revert `storageSize`](../operate/storage.md).",
       ReportedIn.DEGRADED,
       ReportedIn.VOLUMES_GROWN),
   STORAGE_MOVE_REFUSED(
       "StorageMoveRefused",
       "A volume differs from the spec, and the operator may not or cannot [move its"
-          + " member](../operate/production.md#move-to-other-volumes). The message names the next"
+          + " member](../operate/storage.md#move-to-other-volumes). The message names the next"
           + " step.",
       ReportedIn.DEGRADED),
   REPLACEMENT_REFUSED(
@@ -169,7 +169,7 @@ public enum HealthReason implements Reason {
   FULL(
       "Full",
       "The cluster accepts no new data, because the volume or the memory for data is full."
-          + " Delete keys, or [add room](../operate/production.md).",
+          + " Delete keys, or [add room](../operate/storage.md).",
       ReportedIn.DEGRADED),
   UPGRADE_NEEDED(
       "UpgradeNeeded",
