@@ -4,14 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.google.protobuf.ByteString;
-import com.google.protobuf.MessageLite;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,8 +29,6 @@ import sys.storage.harness.testbed.laboratory.Launcher;
 import sys.storage.harness.testbed.laboratory.LoopbackCertificate;
 import sys.storage.harness.testbed.laboratory.Waiting;
 import sys.storage.raft.client.tls.TlsFiles;
-import sys.storage.raft.etcd.api.PutRequest;
-import sys.storage.raft.etcd.api.RangeRequest;
 
 /** An etcd cluster with default settings, accessed through gRPC, which is its native protocol. */
 final class EtcdStore implements HttpStore {
@@ -53,6 +48,7 @@ final class EtcdStore implements HttpStore {
   private final Map<String, String> addedIds = new HashMap<>();
   private Optional<Member> leader = Optional.empty();
   private String version = "";
+  private final GrpcRequests requests = new GrpcRequests(() -> leader.orElseThrow().client());
 
   /** Prepares a cluster whose members start with the given program and flags. */
   EtcdStore(List<String> program, LabHome home, Optional<LoopbackCertificate> certificate) {
@@ -200,36 +196,14 @@ final class EtcdStore implements HttpStore {
     return "etcd " + version;
   }
 
-  /** Returns one gRPC message: an uncompressed flag (1 byte), a length (4 bytes), the request. */
   @Override
   public byte[] body(Access access) {
-    ByteString key = ByteString.copyFromUtf8(KEY);
-    MessageLite request =
-        access == Access.WRITE
-            ? PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFromUtf8(VALUE)).build()
-            : RangeRequest.newBuilder()
-                .setKey(key)
-                .setSerializable(access == Access.LOCAL_READ)
-                .build();
-    int length = request.getSerializedSize();
-    return ByteBuffer.allocate(1 + Integer.BYTES + length)
-        .put((byte) 0)
-        .putInt(length)
-        .put(request.toByteArray())
-        .array();
+    return requests.body(access);
   }
 
   @Override
   public List<String> request(Access access, Path body) {
-    return List.of(
-        "-H",
-        "content-type: application/grpc",
-        "-H",
-        "te: trailers",
-        "-d",
-        body.toString(),
-        "%s/etcdserverpb.KV/%s"
-            .formatted(leader.orElseThrow().client(), access == Access.WRITE ? "Put" : "Range"));
+    return requests.request(access, body);
   }
 
   @Override

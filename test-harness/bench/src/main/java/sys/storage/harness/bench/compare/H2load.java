@@ -18,14 +18,16 @@ final class H2load implements Generator {
 
   private final Path program;
   private final Path directory;
-  private final HttpStore store;
+  private final Store store;
+  private final HttpRequests requests;
 
   /**
    * Creates the generator.
    *
    * @param directory where its working files are written
    */
-  H2load(Path program, Path directory, HttpStore store) {
+  H2load(Path program, Path directory, Store store, HttpRequests requests) {
+    this.requests = requests;
     this.program = program;
     this.directory = directory;
     this.store = store;
@@ -37,12 +39,12 @@ final class H2load implements Generator {
       throws IOException, InterruptedException {
     Path body = directory.resolve("body");
     Path log = directory.resolve("answers.tsv");
-    Files.write(body, store.body(access));
+    Files.write(body, requests.body(access));
     Files.deleteIfExists(log); // h2load would append to it.
     var command = new ArrayList<String>(List.of(program.toString()));
     command.addAll(
         List.of("-D", length.toSeconds() + "s", "-c", "" + clients, "--log-file=" + log));
-    command.addAll(store.request(access, body));
+    command.addAll(requests.request(access, body));
     Usage before = store.usage();
     Process process =
         new ProcessBuilder(command)

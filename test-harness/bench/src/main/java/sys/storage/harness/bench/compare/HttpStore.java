@@ -1,25 +1,13 @@
 package sys.storage.harness.bench.compare;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import sys.storage.harness.testbed.laboratory.BackgroundProcess;
 
 /** A store that {@link H2load} can use. */
-public interface HttpStore extends Store {
+public interface HttpStore extends Store, HttpRequests {
 
   int MEMBERS = 3;
-
-  /** Returns the request body, which is empty for a request without one. */
-  byte[] body(Access access);
-
-  /**
-   * Returns the {@code h2load} arguments for a request to the leader, with the address last.
-   *
-   * @param body the file that holds the request body
-   */
-  List<String> request(Access access, Path body);
 
   /** Starts three members, and returns once a leader is elected. */
   default void start() throws IOException {

@@ -33,7 +33,12 @@ public record Rivals(StoreStarter stores) {
     HttpStore etcd = stores.start(Kind.ETCD, List.of(), Optional.empty());
     var contenders = new ArrayList<Contender>();
     contenders.add(
-        new Contender(ours.name() + ", HTTP", ours, new H2load(h2load(), stores.directory, ours)));
+        new Contender(
+            ours.name() + ", HTTP", ours, new H2load(h2load(), stores.directory, ours, ours)));
+    var grpc = new GrpcRequests(() -> ours.members().addresses().getFirst());
+    contenders.add(
+        new Contender(
+            ours.name() + ", etcd API", ours, new H2load(h2load(), stores.directory, ours, grpc)));
     contenders.add(new Contender(ours.name() + ", stream", ours, new StreamLoad(ours::leader)));
     String classPath = System.getenv("RATIS_CLASS_PATH");
     if (classPath != null) {
@@ -42,7 +47,8 @@ public record Rivals(StoreStarter stores) {
       ratis.start();
       contenders.add(new Contender(ratis.name(), ratis, ratis.load()));
     }
-    contenders.add(new Contender(etcd.name(), etcd, new H2load(h2load(), stores.directory, etcd)));
+    contenders.add(
+        new Contender(etcd.name(), etcd, new H2load(h2load(), stores.directory, etcd, etcd)));
     return contenders;
   }
 }

@@ -17,7 +17,8 @@ public final class Chart {
       """
       .title { font-weight: 600; font-size: 14px } .range { stroke: var(--text) }
       .s0 { fill: var(--blue); stroke: var(--blue) } .s1 { fill: var(--bad); stroke: var(--bad) }
-      .s2 { fill: var(--good); stroke: var(--good) }
+      .s2 { fill: var(--good); stroke: var(--good) } .s3 { fill: var(--purple); stroke: var(--purple) }
+      .s4 { fill: var(--orange); stroke: var(--orange) }
       .curve { fill: none; stroke-width: 2 } text { stroke: none }
       """;
 
