@@ -25,6 +25,7 @@ public final class Load implements AutoCloseable {
   /** Accesses with outdated addresses. They stay open so that their operations can finish. */
   private final List<Accesses> former = new ArrayList<>();
 
+  private List<URI> endpoints;
   private final List<LoadClient> clients = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
 
@@ -56,6 +57,7 @@ public final class Load implements AutoCloseable {
   private Load(
       LoadOptions options, HistoryRecorder history, ClientAccess entry, List<URI> endpoints) {
     this.options = options;
+    this.endpoints = List.copyOf(endpoints);
     this.entry = entry;
     this.history = history;
     this.keys = new Keys(options.keys(), options.operationsPerKey());
@@ -83,6 +85,12 @@ public final class Load implements AutoCloseable {
 
   /** Gives the clients the members' new addresses. Only one thread may call at a time. */
   public void endpoints(List<URI> now) {
+    // New connections make all clients wait for a login, which would look like a pause of the
+    // store.
+    if (now.equals(endpoints)) {
+      return;
+    }
+    endpoints = List.copyOf(now);
     former.add(accesses);
     accesses = new Accesses(options, entry, now);
   }
