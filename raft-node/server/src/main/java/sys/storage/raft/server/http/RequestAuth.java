@@ -30,7 +30,6 @@ import sys.storage.raft.server.clients.clientlog.ClientLog;
 import sys.storage.raft.server.clients.entrance.Entrance;
 import sys.storage.raft.server.clients.login.Passwords;
 import sys.storage.raft.server.http.HttpRoute.Trait;
-import sys.storage.raft.server.http.page.Viewer;
 
 /**
  * Authenticates and authorizes requests on the client port while authentication is enabled. A

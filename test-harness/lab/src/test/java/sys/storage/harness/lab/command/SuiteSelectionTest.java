@@ -93,7 +93,7 @@ class SuiteSelectionTest {
   @ParameterizedTest
   @CsvSource({
     "scripts/site/mkdocs.yml, lint-scripts lint-clients site",
-    "bin/kubectl-raft, lint-scripts test test-dist test-slow e2e",
+    "bin/kubectl-raft, lint-scripts test test-dist test-slow test-readme e2e",
     "raft-node/client/src/test/java/StreamClientTest.java, lint test"
   })
   void aSmallPartReachesOnlyItsOwnSuites(String path, String suites) throws Exception {

@@ -26,6 +26,7 @@ import sys.storage.raft.engine.admin.display.ClusterDisplayFrame.Claim;
 import sys.storage.raft.engine.admin.display.ClusterDisplayFrame.Content;
 import sys.storage.raft.engine.admin.display.ClusterDisplayFrame.LogEntry;
 import sys.storage.raft.engine.admin.display.ClusterDisplayFrame.Part;
+import sys.storage.raft.server.http.Viewer;
 
 /**
  * Builds a {@link ClusterDisplayFrame} from the members' reports. A leader's followers are taken

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import sys.storage.raft.engine.admin.display.ClusterDisplayFrame;
+import sys.storage.raft.server.http.Viewer;
 
 /**
  * The state of a cluster at one moment, as one member sees it.

@@ -22,6 +22,7 @@ import sys.storage.raft.engine.admin.display.ClusterDisplayFrame.Claim;
 import sys.storage.raft.engine.admin.display.ClusterDisplayFrame.Content;
 import sys.storage.raft.engine.admin.display.ClusterDisplayFrame.Majority;
 import sys.storage.raft.engine.admin.display.ClusterDisplayFrame.Part;
+import sys.storage.raft.server.http.Viewer;
 
 /** Frames of what members have told at different moments. */
 class ClusterFrameBuilderTest {

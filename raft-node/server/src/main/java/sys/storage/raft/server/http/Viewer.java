@@ -1,4 +1,4 @@
-package sys.storage.raft.server.http.page;
+package sys.storage.raft.server.http;
 
 import java.util.Optional;
 
