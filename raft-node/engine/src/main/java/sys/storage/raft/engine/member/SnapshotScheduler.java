@@ -10,6 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.core.Event;
 import sys.storage.raft.core.log.SnapshotMetadata;
+import sys.storage.raft.engine.state.OutdatedCaptureException;
 import sys.storage.raft.engine.state.StateMachine;
 import sys.storage.raft.engine.storage.NodeStorage;
 import sys.storage.raft.engine.storage.snapshot.SnapshotBodyWriter;
@@ -237,6 +238,9 @@ final class SnapshotScheduler implements Work {
       }
       SnapshotMetadata newest = storage.newestSnapshot();
       served.forEach(order -> order.result.complete(newest));
+    } catch (OutdatedCaptureException e) {
+      log.info("a snapshot is abandoned, and a later one will replace it: {}", e.getMessage());
+      served.forEach(order -> order.result.completeExceptionally(e));
     } catch (IOException e) {
       // Not fatal, because the log still has every entry. A later attempt may find enough space.
       if (!failed) {

@@ -317,10 +317,11 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
     lock.lockRead();
     try {
       if (keyspace != captured) {
-        throw new IOException("the state was replaced while its snapshot was being written");
+        throw new OutdatedCaptureException(
+            "the state was replaced while its snapshot was being written");
       }
       if (keyspace.history().lastOmission() > revision) {
-        throw new IOException(
+        throw new OutdatedCaptureException(
             "a large deletion freed keys while their snapshot was being written: try again");
       }
       if (pin.filter(HistoryPins.Pin::isReleased).isPresent()) {
