@@ -43,6 +43,8 @@ class DivergenceTest {
       throws Exception {
     try (var cluster = TestCluster.withEtcd(directory, 3)) {
       TestNode leader = cluster.leader();
+      // Chosen now, because the diverged leader steps aside and becomes a follower too.
+      TestNode sound = cluster.follower();
       cluster.etcd(leader).put("k", "right");
       Maintenance.awaitAlarms(cluster.nodes());
 
@@ -50,10 +52,10 @@ class DivergenceTest {
       Maintenance.awaitAlarms(cluster.nodes(), Maintenance.alarm(leader, AlarmType.CORRUPT));
       assertThat(probe(leader, "/health")).contains("ALARM CORRUPT");
       assertThat(probe(leader, "/readyz")).contains("[-]data_corruption");
-      assertThat(probe(cluster.follower(), "/readyz/data_corruption")).isEqualTo("ok\n");
+      assertThat(probe(sound, "/readyz/data_corruption")).isEqualTo("ok\n");
 
       replaceInMemory(leader, "wrong", "right");
-      cluster.stop(cluster.follower().id().name());
+      cluster.stop(sound.id().name());
       Maintenance.awaitAlarms(cluster.nodes());
     }
   }
