@@ -310,6 +310,8 @@ public final class GrantStory implements AutoCloseable {
       RaftUser after = client.resource(before).require();
       if (cluster.resource().isPresent()
           && after.getStatus() != null
+          // A pass that failed leaves the status of an earlier spec, which may quote that spec.
+          && after.getMetadata().getGeneration() == after.getStatus().observedGeneration()
           && !after.getSpec().clusterNamespace().isEmpty()) {
         rules.checkStatus(after);
       }

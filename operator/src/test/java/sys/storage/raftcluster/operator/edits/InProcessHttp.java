@@ -134,7 +134,8 @@ public final class InProcessHttp implements HttpClient.Factory {
     }
     return api.answer(
         request.method(),
-        request.uri(),
+        // A proxy before an API server may resolve ".." in a path, so the model does too.
+        request.uri().normalize(),
         name ->
             name.equals("Content-Type") && request.getContentType() != null
                 ? request.getContentType()
