@@ -47,6 +47,7 @@ final class PlayedCluster implements AutoCloseable {
   private final Map<String, String> users = new ConcurrentHashMap<>();
   private final Set<Closeable> sockets = ConcurrentHashMap.newKeySet();
   private volatile String clusterId = "";
+  private volatile String rootPasswordVersion = "";
   private volatile Duration delay = Duration.ZERO;
   private volatile long confirmedAt;
   private final AtomicLong calls = new AtomicLong();
@@ -153,14 +154,19 @@ final class PlayedCluster implements AutoCloseable {
   private ObjectNode change(String path, JsonNode request) {
     if (path.endsWith("/bootstrap")) {
       clusterId = request.path("clusterId").asText();
+    } else if (path.endsWith("/root-password")) {
+      rootPasswordVersion = request.path("version").asText();
     } else if (path.endsWith("/declare-user")) {
       users.put(request.path("name").asText(), request.path("owner").asText());
     } else if (path.endsWith("/remove-user")) {
       users.remove(request.path("name").asText());
     }
     ObjectNode answer = JSON.createObjectNode().put("alreadyDone", true).put("term", 2);
-    answer.put("authEnabled", false).put("required", false).put("authorities", "");
-    answer.putArray("quotas");
+    answer
+        .put("authEnabled", !rootPasswordVersion.isEmpty())
+        .put("required", false)
+        .put("authorities", "");
+    answer.put("hasPassword", true).putArray("quotas");
     return answer.putPOJO("owners", users).putPOJO("configuration", configuration());
   }
 
@@ -197,7 +203,11 @@ final class PlayedCluster implements AutoCloseable {
     status.putPOJO("configuration", configuration()).putArray("violations");
     int level = FeatureLevel.HIGHEST;
     status.putObject("featureLevel").put("present", born ? level : 0).put("highest", level);
-    status.putObject("auth").put("required", false).put("enabled", false);
+    ObjectNode auth = status.putObject("auth").put("required", true);
+    auth.put("enabled", !rootPasswordVersion.isEmpty());
+    if (!rootPasswordVersion.isEmpty()) {
+      auth.put("rootPasswordVersion", rootPasswordVersion);
+    }
     status.putObject("tls").put("mode", "required").put("notAfter", notAfter);
     ArrayNode peers = status.putArray("peers");
     if (born) {
