@@ -151,8 +151,10 @@ final class GrantRules {
     String team = user.getMetadata().getNamespace();
     String told = user.getStatus().toString();
     String other = TEAMS.get(1 - TEAMS.indexOf(team));
+    // A status may quote what the team itself has written, also in another of its RaftUsers.
     require(
-        user.getSpec().toString().contains(other)
+        client.resources(RaftUser.class).inNamespace(team).list().getItems().stream()
+                .anyMatch(it -> it.getSpec().toString().contains(other))
             || !Pattern.compile(other + "\\b").matcher(told).find(),
         "AStatusRevealsNothing",
         told);

@@ -262,12 +262,13 @@ public final class UserStory implements AutoCloseable {
                 random.nextBoolean() ? "1.5Mi" : "5000000000"));
   }
 
+  /** The cluster is open, because the story turns logins off, which a closed one would undo. */
   private void applyCluster(int replicas) {
     cluster.apply(
         "RaftCluster",
         "default",
         "demo",
-        "{replicas: %d, image: '%s', reconfig: {rateLimit: 1000/s, cooldownSeconds: 0}, tls: {selfSigned: true, clientCertificates: %s}}"
+        "{replicas: %d, image: '%s', access: open, reconfig: {rateLimit: 1000/s, cooldownSeconds: 0}, tls: {selfSigned: true, clientCertificates: %s}}"
             .formatted(replicas, Machine.IMAGE, certificates));
     cluster.alignClock();
   }
