@@ -8,6 +8,8 @@ import static sys.storage.raft.tls.CertificateDirectories.HOST;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.Certificate;
@@ -41,6 +43,7 @@ import sys.storage.raft.tls.CertificateDirectories.Usable;
 class CertificateRenewalTest {
 
   private static final Duration START = Duration.ofSeconds(30);
+  private static final String SECRET = "a-secret-of-the-admin-port";
   private static final Duration RELOAD = Duration.ofSeconds(10);
 
   private final CertificateDirectories directories = new CertificateDirectories(TestSeed.VALUE);
@@ -86,7 +89,13 @@ class CertificateRenewalTest {
 
   private RealNode start() throws IOException {
     var variables =
-        Map.of("RAFT_TLS_DIR", directory.toString(), "RAFT_ETCD_PORT", Integer.toString(etcdPort));
+        Map.of(
+            "RAFT_TLS_DIR",
+            directory.toString(),
+            "RAFT_ETCD_PORT",
+            Integer.toString(etcdPort),
+            "RAFT_ADMIN_SECRETS",
+            Files.writeString(home.resolve("secrets"), SECRET).toString());
     return RealNode.start(1, home, ports, "", variables);
   }
 
@@ -97,7 +106,7 @@ class CertificateRenewalTest {
               http,
               URI.create("https://" + HOST + ":" + ports.adminPort()),
               START,
-              AdminSecrets.NONE);
+              AdminSecrets.of(SECRET));
       await().atMost(START).until(() -> admin.status(false) instanceof Answer.Ok<NodeStatus>);
       ok(
           admin.bootstrap(
@@ -158,7 +167,13 @@ class CertificateRenewalTest {
 
   private String get(int port, String path) throws Exception {
     try (HttpClient http = TlsFixture.http(Authorities.trust(root))) {
-      return TlsFixture.get(http, URI.create("https://%s:%d%s".formatted(HOST, port, path))).body();
+      var request =
+          HttpRequest.newBuilder(URI.create("https://%s:%d%s".formatted(HOST, port, path)))
+              .timeout(START);
+      if (port == ports.adminPort()) {
+        request.header(AdminSecrets.HEADER, AdminSecrets.SCHEME + " " + SECRET);
+      }
+      return http.send(request.build(), BodyHandlers.ofString()).body();
     }
   }
 

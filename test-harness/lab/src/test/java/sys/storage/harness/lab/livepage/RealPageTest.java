@@ -40,7 +40,6 @@ class RealPageTest {
           browser.look(1280, 1000, false);
           browser.open(server.address());
           play(browser, members);
-          browser.assertQuiet();
         }
       } finally {
         laboratory.stop();
@@ -70,6 +69,8 @@ class RealPageTest {
     press(browser, "cut");
     browser.await(LIMIT, ".reached .count", "✓ 5 of 5 members: a majority");
 
+    // After the kill, the browser rightly logs the requests that fail until a member answers.
+    browser.assertQuiet();
     long term = members.leader().orElseThrow().term();
     press(browser, "kill-leader");
     browser.await(LIMIT, "#message", "Killed: demo-");
