@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import sys.storage.harness.testbed.cluster.Cluster;
 import sys.storage.harness.testbed.cluster.MemberView;
 import sys.storage.harness.testbed.cluster.Members;
@@ -28,6 +29,7 @@ import sys.storage.raft.server.http.page.WebPage;
 public final class RealShow implements Show {
 
   private static final Duration HEAD_LIMIT = Duration.ofSeconds(5);
+  private static final int LOOKS = 5;
 
   private final Members members;
   private final ButtonActions actions;
@@ -91,6 +93,16 @@ public final class RealShow implements Show {
 
   /** Relays the leader's events, or those of another member if no leader responds. */
   private Answer events() {
+    // The first look can time out in this program's own first TLS handshakes.
+    return IntStream.range(0, LOOKS)
+        .mapToObj(_ -> eventsOfAnyMember())
+        .flatMap(Optional::stream)
+        .findFirst()
+        .map(Answer::events)
+        .orElseGet(() -> Answer.text(Answer.UNAVAILABLE, "no member is responding"));
+  }
+
+  private Optional<InputStream> eventsOfAnyMember() {
     List<MemberView> present =
         members.observe().stream()
             .filter(it -> it.term() > 0)
@@ -99,10 +111,10 @@ public final class RealShow implements Show {
     for (MemberView member : present) {
       Optional<InputStream> events = members.apiAddress(member).flatMap(this::events);
       if (events.isPresent()) {
-        return Answer.events(events.get());
+        return events;
       }
     }
-    return Answer.text(Answer.UNAVAILABLE, "no member is responding");
+    return Optional.empty();
   }
 
   private Optional<InputStream> events(URI member) {

@@ -2,19 +2,30 @@
 /** Buttons of a cluster that runs in a laboratory. */
 let cuts = [];
 
+/** A button's result has its own line, because a kill also changes the message about the connection. */
+const result = make("p");
+result.id = "result";
+result.role = "status";
+byId("buttons").after(result);
+
+function report(text, bad) {
+  result.textContent = text;
+  result.className = bad ? "bad" : "";
+}
+
 async function learnCuts() {
   cuts = await (await fetch("cuts")).json();
   show();
 }
 
 async function press(what) {
-  say("…");
+  report("…");
   try {
     const answer = await fetch("press", { method: "POST", body: what });
-    say(await answer.text(), !answer.ok);
+    report(await answer.text(), !answer.ok);
     await learnCuts();
   } catch {
-    say("The server is not responding. Run make live again and open the URL it prints.", true);
+    report("The server is not responding. Run make live again and open the URL it prints.", true);
   }
 }
 

@@ -36,10 +36,12 @@ class RealPageTest {
         cluster.awaitReady(3, LIMIT);
         try (var server = new PageServer(0, new RealShow(laboratory, cluster));
             var browser = Browser.start();
-            var members = new Members(cluster, laboratory.reach(), laboratory.processes())) {
+            var members =
+                new Members(cluster, laboratory.reach(), laboratory.processes(), Members.PATIENT)) {
           browser.look(1280, 1000, false);
           browser.open(server.address());
           play(browser, members);
+          browser.assertQuiet();
         }
       } finally {
         laboratory.stop();
@@ -50,7 +52,7 @@ class RealPageTest {
   private static void play(Browser browser, Members members) throws IOException {
     browser.await(LIMIT, ".reached .count", "✓ 3 of 3 members: a majority");
     press(browser, "write");
-    browser.await(LIMIT, "#message", "k = a is written");
+    browser.await(LIMIT, "#result", "k = a is written");
     browser.await(LIMIT, ".entry.value", "k = a");
 
     press(browser, "scale 5");
@@ -69,11 +71,9 @@ class RealPageTest {
     press(browser, "cut");
     browser.await(LIMIT, ".reached .count", "✓ 5 of 5 members: a majority");
 
-    // After the kill, the browser rightly logs the requests that fail until a member answers.
-    browser.assertQuiet();
     long term = members.leader().orElseThrow().term();
     press(browser, "kill-leader");
-    browser.await(LIMIT, "#message", "Killed: demo-");
+    browser.await(LIMIT, "#result", "Killed: demo-");
     Eventually.await("another member leads")
         .atMost(LIMIT)
         .until(() -> members.leader().filter(it -> it.term() > term).isPresent());
