@@ -151,11 +151,15 @@ final class GrantRules {
     String team = user.getMetadata().getNamespace();
     String told = user.getStatus().toString();
     String other = TEAMS.get(1 - TEAMS.indexOf(team));
-    // A status may quote what the team itself has written, also in another of its RaftUsers.
-    require(
+    // Only a warning may quote another of the team's own RaftUsers.
+    boolean namedBySibling =
         client.resources(RaftUser.class).inNamespace(team).list().getItems().stream()
-                .anyMatch(it -> it.getSpec().toString().contains(other))
-            || !Pattern.compile(other + "\\b").matcher(told).find(),
+            .anyMatch(it -> it.getSpec().toString().contains(other));
+    String judged =
+        namedBySibling ? told.replace(user.getStatus().warnings().toString(), "") : told;
+    require(
+        user.getSpec().toString().contains(other)
+            || !Pattern.compile(other + "\\b").matcher(judged).find(),
         "AStatusRevealsNothing",
         told);
     boolean granted = user.getSpec().cluster().equals("demo") && grantOf(team).isPresent();

@@ -304,14 +304,19 @@ public final class GrantStory implements AutoCloseable {
     Optional.ofNullable(demo().get()).ifPresent(processes.getLast().access::reconcile);
   }
 
+  /** A pass that fails leaves the status of an earlier spec, which was judged with that spec. */
+  private static boolean keptEarlierStatus(RaftUser before, RaftUser after) {
+    return after.getStatus().equals(before.getStatus())
+        && after.getStatus().observedGeneration() < after.getMetadata().getGeneration();
+  }
+
   private void passUsers() {
     for (RaftUser before : users()) {
       var _ = processes.getLast().users.reconcile(before);
       RaftUser after = client.resource(before).require();
       if (cluster.resource().isPresent()
           && after.getStatus() != null
-          // A pass that failed leaves the status of an earlier spec, which may quote that spec.
-          && after.getMetadata().getGeneration() == after.getStatus().observedGeneration()
+          && !keptEarlierStatus(before, after)
           && !after.getSpec().clusterNamespace().isEmpty()) {
         rules.checkStatus(after);
       }
