@@ -1,9 +1,12 @@
 package sys.storage.raft.tls;
 
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import org.eclipse.jetty.client.DuplexConnectionPool;
 import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.client.transport.HttpClientTransportOverHTTP;
 import org.eclipse.jetty.io.ClientConnector;
@@ -13,6 +16,12 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /** Creates the Jetty clients that connect to other nodes. */
 public final class HttpClients {
+
+  /**
+   * Only a new connection resolves its host. DNS may briefly give the address that another pod has
+   * taken over, and frequent calls would keep such a connection open for ever.
+   */
+  private static final Duration LONGEST_REUSE = Duration.ofMinutes(1);
 
   private HttpClients() {}
 
@@ -50,7 +59,22 @@ public final class HttpClients {
     // Resolve the host name on the calling thread, once for every new connection. The JVM caches
     // the result for one second.
     http.setSocketAddressResolver(new SocketAddressResolver.Sync());
+    limitReuse(http, pool -> pool.setMaxDuration(LONGEST_REUSE.toMillis()));
     return http;
+  }
+
+  /** Makes a client that has not started yet open a new connection for each request. */
+  public static void reuseNoConnection(HttpClient http) {
+    limitReuse(http, pool -> pool.setMaxUsage(1));
+  }
+
+  private static void limitReuse(HttpClient http, Consumer<DuplexConnectionPool> limit) {
+    http.getHttpClientTransport()
+        .setConnectionPoolFactory(destination -> {
+          var pool = new DuplexConnectionPool(destination, http.getMaxConnectionsPerDestination());
+          limit.accept(pool);
+          return pool;
+        });
   }
 
   /**

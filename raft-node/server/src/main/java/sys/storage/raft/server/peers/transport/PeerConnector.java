@@ -77,6 +77,9 @@ final class PeerConnector implements AutoCloseable {
     HttpClient http =
         HttpClients.client(
             BudgetedThreadPool.ofClient("peer-client"), tls, new InlineClientConnector());
+    // A connection whose handshake was refused may lead to another member, by stale DNS or by the
+    // fallback address. In the pool, it would get all later attempts.
+    HttpClients.reuseNoConnection(http);
     http.setByteBufferPool(FrameBuffers.pool());
     http.setConnectTimeout(TIMEOUT.toMillis());
     if (tls.isPresent()) {
