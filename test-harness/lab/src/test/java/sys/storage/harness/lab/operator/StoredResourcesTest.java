@@ -62,7 +62,8 @@ final class StoredResourcesTest {
         "36938c16",
         "becfe0e4",
         "7673b3d9",
-        "7e7ad11b"
+        "7e7ad11b",
+        "888f2357"
       })
   void theResourcesOfAReleaseOpenWhole(String commit) throws IOException {
     String namespace = ApiServer.embedded().newNamespace("stored");
