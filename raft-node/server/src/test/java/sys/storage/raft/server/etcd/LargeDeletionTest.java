@@ -1,12 +1,17 @@
 package sys.storage.raft.server.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static sys.storage.harness.patience.Eventually.await;
 import static sys.storage.raft.server.testing.EtcdClient.bytes;
 
+import com.google.common.base.Stopwatch;
 import com.google.common.base.Strings;
+import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +42,7 @@ class LargeDeletionTest {
   private static final int KEYS = 1_000_000;
   private static final int KEYS_PER_WRITE = 10_000;
   private static final int NAME_BYTES = 16;
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
   private static WatchRequest watchOf(String prefix) {
     return WatchRequest.newBuilder()
@@ -58,6 +64,25 @@ class LargeDeletionTest {
             .setLease(lease);
       }
       client.keys.txn(puts.build());
+    }
+  }
+
+  /**
+   * Returns the header of the deletion's response. A busy machine may need longer than a member
+   * lets any client wait. The outcome is then unknown, and a read finds it out.
+   */
+  private static ResponseHeader headerAfter(EtcdClient client, Supplier<ResponseHeader> deletion) {
+    var waited = Stopwatch.createStarted();
+    try {
+      return deletion.get();
+    } catch (StatusRuntimeException late) {
+      assertThat(late).hasMessageEndingWith("etcdserver: request timed out");
+      assertThat(waited.elapsed()).as("the wait for a long command").isGreaterThan(LONGEST_WAIT);
+      var read = RangeRequest.newBuilder().setKey(bytes("other/k")).build();
+      return await("the end of the deletion")
+          .atMost(Duration.ofMinutes(1))
+          .ignoreExceptionsInstanceOf(StatusRuntimeException.class)
+          .until(() -> client.keys.range(read).getHeader(), _ -> true);
     }
   }
 
@@ -90,13 +115,14 @@ class LargeDeletionTest {
 
       var deletion =
           DeleteRangeRequest.newBuilder().setKey(bytes("many/")).setRangeEnd(bytes("many0"));
+      var revocation = LeaseRevokeRequest.newBuilder().setID(lease);
       ResponseHeader after =
-          byLease
-              ? client
-                  .leases
-                  .leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build())
-                  .getHeader()
-              : client.keys.deleteRange(deletion.build()).getHeader();
+          headerAfter(
+              client,
+              () ->
+                  byLease
+                      ? client.leases.leaseRevoke(revocation.build()).getHeader()
+                      : client.keys.deleteRange(deletion.build()).getHeader());
 
       assertThat(after.getRevision()).isEqualTo(before.getRevision() + 1);
       assertThat(after.getRaftTerm()).isEqualTo(before.getRaftTerm());
