@@ -1,6 +1,5 @@
 package sys.storage.raft.client.kv;
 
-import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,6 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import sys.storage.raft.client.Login;
 import sys.storage.raft.client.stream.StreamClient;
 
@@ -29,19 +29,24 @@ final class Streams implements AutoCloseable {
    */
   private static final Duration WITHOUT_STREAM = Duration.ofMinutes(1);
 
+  /**
+   * A handshake outlasts the attempt that began it, because a busy member needs seconds for a first
+   * login. The client uses plain HTTP meanwhile, and the stream as soon as it is open.
+   */
+  private static final Duration HANDSHAKE = Duration.ofSeconds(30);
+
   private final HttpClient http;
   private final Optional<Login> login;
   private final LongSupplier clock;
-  private final Map<Route, StreamClient> open = new HashMap<>();
 
   /**
-   * The handshakes in progress, guarded by {@code open}. Threads share a handshake, because one per
-   * thread would overload a new leader or a slow proxy until all of them time out.
+   * The last handshake of each route. Threads share a handshake, because one per thread would
+   * overload a new leader or a slow proxy until all of them time out.
    */
-  private final Map<Route, CompletableFuture<Optional<StreamClient>>> opening = new HashMap<>();
+  private final Map<Route, CompletableFuture<StreamClient>> streams = new HashMap<>();
 
   private final Map<URI, Long> refusedNanos = new ConcurrentHashMap<>();
-  private boolean closed;
+  private volatile boolean closed;
 
   private record Route(URI node, boolean forwarding) {}
 
@@ -61,105 +66,77 @@ final class Streams implements AutoCloseable {
    *
    * @param forwarding whether to ask for a stream on which a follower forwards to the leader
    * @return empty if the address supports no streams, in which case the caller must use HTTP
-   * @throws ConnectException if no stream could be opened. No request was sent
-   * @throws HttpConnectTimeoutException if connecting took longer than the limit. No request was
-   *     sent
+   * @throws ConnectException if no stream could be opened within the limit. No request was sent
    */
   Optional<StreamClient> to(URI node, boolean forwarding, Duration limit)
-      throws ConnectException, HttpConnectTimeoutException, InterruptedException {
-    Long refused = refusedNanos.get(node);
-    if (refused != null && clock.getAsLong() - refused < WITHOUT_STREAM.toNanos()) {
-      return Optional.empty();
-    }
+      throws ConnectException, InterruptedException {
     var route = new Route(node, forwarding);
-    CompletableFuture<Optional<StreamClient>> own;
-    CompletableFuture<Optional<StreamClient>> other;
-    synchronized (open) {
-      StreamClient stream = open.get(route);
-      if (stream != null && stream.isOpen()) {
-        return Optional.of(stream);
+    CompletableFuture<StreamClient> stream;
+    synchronized (streams) {
+      stream = streams.get(route);
+      if (stream != null && stream.state() == Future.State.SUCCESS && stream.join().isOpen()) {
+        return Optional.of(stream.join());
       }
-      own = new CompletableFuture<>();
-      other = opening.putIfAbsent(route, own);
-    }
-    if (other != null) {
-      return await(other, node, limit);
-    }
-    try {
-      Optional<StreamClient> stream = connect(route, limit);
-      own.complete(stream);
-      return stream;
-    } catch (Throwable failure) {
-      own.completeExceptionally(failure);
-      throw failure;
-    } finally {
-      synchronized (open) {
-        opening.remove(route);
+      Long refused = refusedNanos.get(node);
+      if (refused != null && clock.getAsLong() - refused < WITHOUT_STREAM.toNanos()) {
+        return Optional.empty();
+      }
+      if (stream == null || stream.isDone()) {
+        stream = open(route, limit.compareTo(HANDSHAKE) > 0 ? limit : HANDSHAKE);
+        streams.put(route, stream);
       }
     }
+    return await(stream, node, limit);
   }
 
-  /** Waits for the stream that another thread is opening. */
-  private static Optional<StreamClient> await(
-      Future<Optional<StreamClient>> stream, URI node, Duration limit)
-      throws ConnectException, HttpConnectTimeoutException, InterruptedException {
+  private CompletableFuture<StreamClient> open(Route route, Duration limit) {
+    return StreamClient.open(http, route.node(), login, route.forwarding(), limit)
+        .whenComplete((stream, failure) -> {
+          if (failure == null || isDown(failure.getCause())) {
+            refusedNanos.remove(route.node());
+          } else {
+            refusedNanos.put(route.node(), clock.getAsLong());
+          }
+          if (failure == null && closed) {
+            stream.close();
+          }
+        });
+  }
+
+  /** A member that is down may still support streams. */
+  private static boolean isDown(@Nullable Throwable failure) {
+    return failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException;
+  }
+
+  private Optional<StreamClient> await(Future<StreamClient> stream, URI node, Duration limit)
+      throws ConnectException, InterruptedException {
     try {
-      return stream.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+      return Optional.of(stream.get(limit.toNanos(), TimeUnit.NANOSECONDS));
     } catch (TimeoutException e) {
-      throw new HttpConnectTimeoutException(
-          "no stream could be opened to %s within %d ms".formatted(node, limit.toMillis()));
+      refusedNanos.put(node, clock.getAsLong());
+      throw notOpened("no answer within %d ms".formatted(limit.toMillis()), e);
     } catch (ExecutionException e) {
-      switch (e.getCause()) {
+      return switch (e.getCause()) {
+        case WebSocketHandshakeException unused -> Optional.empty();
         case ConnectException failure -> throw failure;
-        case HttpConnectTimeoutException failure -> throw failure;
-        case null, default -> throw notOpened(e);
-      }
+        case null, default -> throw notOpened(String.valueOf(e.getMessage()), e);
+      };
     }
   }
 
-  private Optional<StreamClient> connect(Route route, Duration limit)
-      throws ConnectException, HttpConnectTimeoutException, InterruptedException {
-    URI node = route.node();
-    try {
-      return Optional.of(
-          keep(
-              route,
-              route.forwarding()
-                  ? StreamClient.connectForwarding(http, node, login, limit)
-                  : StreamClient.connect(http, node, login, limit)));
-    } catch (WebSocketHandshakeException e) {
-      refusedNanos.put(node, clock.getAsLong());
-      return Optional.empty();
-    } catch (ConnectException | HttpConnectTimeoutException e) {
-      throw e; // The member is down, but it may still support streams.
-    } catch (IOException e) {
-      refusedNanos.put(node, clock.getAsLong());
-      throw notOpened(e);
-    }
-  }
-
-  private static ConnectException notOpened(Exception cause) {
-    var refusal = new ConnectException("no stream could be opened: " + cause.getMessage());
+  private static ConnectException notOpened(String reason, Exception cause) {
+    var refusal = new ConnectException("no stream could be opened: " + reason);
     refusal.initCause(cause);
     return refusal;
   }
 
-  private StreamClient keep(Route route, StreamClient fresh) {
-    synchronized (open) {
-      if (closed) {
-        fresh.close();
-      } else {
-        open.put(route, fresh);
-      }
-      return fresh;
-    }
-  }
-
   @Override
   public void close() {
-    synchronized (open) {
-      closed = true;
-      open.values().forEach(StreamClient::close);
+    closed = true;
+    synchronized (streams) {
+      for (CompletableFuture<StreamClient> stream : streams.values()) {
+        var unused = stream.thenAccept(StreamClient::close);
+      }
     }
   }
 }

@@ -83,7 +83,7 @@ public final class StreamClient implements AutoCloseable {
   public static StreamClient connect(
       HttpClient http, URI node, Optional<Login> login, Duration limit)
       throws IOException, InterruptedException {
-    return connect(http, node, login, limit, StreamCodec.REDIRECTING);
+    return await(open(http, node, login, false, limit), node, limit);
   }
 
   /**
@@ -94,20 +94,38 @@ public final class StreamClient implements AutoCloseable {
   public static StreamClient connectForwarding(
       HttpClient http, URI node, Optional<Login> login, Duration limit)
       throws IOException, InterruptedException {
-    return connect(http, node, login, limit, StreamCodec.FORWARDING);
+    return await(open(http, node, login, true, limit), node, limit);
   }
 
-  private static StreamClient connect(
-      HttpClient http, URI node, Optional<Login> login, Duration limit, String subprotocol)
-      throws IOException, InterruptedException {
+  /**
+   * Begins to open a stream. The future fails as {@link #connect(HttpClient, URI, Duration)} does.
+   *
+   * @param forwarding whether a follower forwards operations to the leader
+   */
+  public static CompletableFuture<StreamClient> open(
+      HttpClient http, URI node, Optional<Login> login, boolean forwarding, Duration limit) {
     var client = new StreamClient();
     URI stream = URI.create("ws" + node.toString().substring("http".length()) + "/stream");
     WebSocket.Builder builder =
-        http.newWebSocketBuilder().connectTimeout(limit).subprotocols(subprotocol);
+        http.newWebSocketBuilder()
+            .connectTimeout(limit)
+            .subprotocols(forwarding ? StreamCodec.FORWARDING : StreamCodec.REDIRECTING);
     login.ifPresent(it -> builder.header("Authorization", it.authorization()));
-    CompletableFuture<WebSocket> opening = builder.buildAsync(stream, client.inbox);
+    return builder
+        .buildAsync(stream, client.inbox)
+        .thenApply(socket -> {
+          client.socket = Optional.of(socket);
+          return client;
+        });
+  }
+
+  private static StreamClient await(
+      CompletableFuture<StreamClient> opening, URI node, Duration limit)
+      throws IOException, InterruptedException {
+    boolean opened = false;
     try {
-      client.socket = Optional.of(opening.get(limit.toNanos(), TimeUnit.NANOSECONDS));
+      StreamClient client = opening.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+      opened = true;
       return client;
     } catch (TimeoutException e) {
       throw new HttpTimeoutException(
@@ -118,8 +136,8 @@ public final class StreamClient implements AutoCloseable {
       }
       throw new IOException("no stream could be opened to " + node, e.getCause());
     } finally {
-      if (client.socket.isEmpty()) {
-        var unused = opening.thenAccept(WebSocket::abort); // In case it still opens later.
+      if (!opened) {
+        var unused = opening.thenAccept(StreamClient::close); // In case it still opens later.
       }
     }
   }

@@ -2,6 +2,7 @@ package sys.storage.raft.client.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static sys.storage.harness.patience.Eventually.await;
 import static sys.storage.raft.client.UnreliableServer.cut;
 import static sys.storage.raft.client.UnreliableServer.json;
 import static sys.storage.raft.client.UnreliableServer.silence;
@@ -11,7 +12,6 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -20,6 +20,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -98,29 +99,50 @@ class StreamsTest {
     assertThat(node.streamRequests()).isEqualTo(1);
   }
 
+  /** Answers the next handshake only with a permit, as a member that is busy with logins. */
+  private void thenStreamAfter(CountDownLatch arrived, Semaphore answer) {
+    node.thenStream((request, socket) -> {
+      arrived.countDown();
+      answer.acquireUninterruptibly();
+      STREAM.to(request, socket);
+    });
+  }
+
   @Test
-  void aWaitingThreadKeepsItsOwnLimitAndAnInterruptedHandshakeBlocksNoLaterOne() throws Exception {
+  void aWaitingThreadKeepsItsOwnLimitAndAnInterruptEndsNoHandshake() throws Exception {
     var arrived = new CountDownLatch(1);
-    Reaction silence = silence();
-    node.thenStream(
-            (request, socket) -> {
-              arrived.countDown();
-              silence.to(request, socket);
-            })
-        .thenStream(STREAM);
+    var answer = new Semaphore(0);
+    thenStreamAfter(arrived, answer);
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<?> first = threads.submit(() -> streams.to(node.uri(), false, Duration.ofHours(1)));
       try {
         arrived.await();
         assertThatThrownBy(() -> streams.to(node.uri(), false, Duration.ofMillis(50)))
-            .isInstanceOf(HttpConnectTimeoutException.class);
-        assertThat(node.streamRequests()).isEqualTo(1);
+            .isInstanceOf(IOException.class);
       } finally {
         first.cancel(true);
       }
     }
+    answer.release();
 
-    assertThat(open()).isPresent();
+    await("the stream").until(this::open, Optional::isPresent);
+    assertThat(node.streamRequests()).isEqualTo(1);
+  }
+
+  @Test
+  void aStreamThatOpensLateIsUsed() throws Exception {
+    var answer = new Semaphore(0);
+    thenStreamAfter(new CountDownLatch(1), answer);
+    node.thenStream(STREAM);
+    assertThatThrownBy(() -> streams.to(node.uri(), false, Duration.ofMillis(200)))
+        .isInstanceOf(ConnectException.class);
+    assertThat(open()).isEmpty();
+
+    answer.release();
+
+    await("the stream").until(this::open, Optional::isPresent).orElseThrow().close();
+    assertThat(open()).as("the stream after that").isPresent();
+    assertThat(node.streamRequests()).isEqualTo(2);
   }
 
   @Test
