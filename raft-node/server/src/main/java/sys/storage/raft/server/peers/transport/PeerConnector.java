@@ -102,8 +102,9 @@ final class PeerConnector implements AutoCloseable {
     }
   }
 
-  URI address(MemberId peer) {
-    return addresses.peer(peer).resolve(HttpRoute.PEER.path());
+  /** Returns the peer's host and port. The scheme depends on whether the peer speaks TLS. */
+  String address(MemberId peer) {
+    return addresses.peer(peer).getAuthority();
   }
 
   /** Opens a one-way connection to a peer. */
