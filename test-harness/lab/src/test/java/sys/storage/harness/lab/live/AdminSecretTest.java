@@ -32,7 +32,7 @@ class AdminSecretTest {
 
   @Test
   void membersAskForItWhateverBecomesOfIt(Laboratory laboratory, Clusters clusters) {
-    TestCluster test = clusters.create("closed", 3);
+    TestCluster test = clusters.create("guards", 3);
     String first = current(test);
     for (MemberView member : test.members()) {
       assertThat(test.admin(member, AdminSecrets.NONE).status(false))
@@ -52,7 +52,7 @@ class AdminSecretTest {
     test.awaitThat("members take the new one", () -> takes(test, second));
     assertThat(takes(test, first)).as("the former one is good for a while").isTrue();
 
-    laboratory.kubernetes().secrets().inNamespace("default").withName("closed-raft-admin").delete();
+    laboratory.kubernetes().secrets().inNamespace("default").withName("guards-raft-admin").delete();
     test.awaitThat(
         "it is there again", () -> !test.cluster().adminSecrets().equals(AdminSecrets.NONE));
     test.scale(3);
