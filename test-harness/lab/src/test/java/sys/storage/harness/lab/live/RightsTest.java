@@ -68,6 +68,7 @@ class RightsTest {
               "delete raftclusters of storage.sys",
               "when the definition is deleted, a second deletion says that pods and disks stay"),
           Map.entry("patch persistentvolumes", "a recovery keeps the former volumes"),
+          Map.entry("get namespaces", "only a grant to other namespaces asks for their labels"),
           Map.entry("get raftusers of storage.sys", USERS),
           Map.entry("patch raftusers/status of storage.sys", USERS),
           Map.entry("get configmaps", TLS),
