@@ -175,6 +175,11 @@ final class Attempts {
           mayHaveTakenEffect |= call.changesState() && isDoubtful(problem);
           Optional<URI> leader = leader(problem);
           if (leader.isEmpty() || leader.get().equals(node)) {
+            if (leader.isPresent() && problem.type().equals(Problem.NOT_LEADER)) {
+              // Stale DNS has led the leader's name to a follower, and the connection stays there.
+              streams.giveUp(node);
+              forward |= mustForward(++followers);
+            }
             leave(node, turn++);
           } else {
             pause = false;

@@ -130,6 +130,16 @@ final class Streams implements AutoCloseable {
     return refusal;
   }
 
+  /** Closes the stream on which a member does not forward. The next one resolves the name anew. */
+  void giveUp(URI node) {
+    synchronized (streams) {
+      CompletableFuture<StreamClient> stream = streams.get(new Route(node, false));
+      if (stream != null && stream.state() == Future.State.SUCCESS) {
+        stream.join().close();
+      }
+    }
+  }
+
   @Override
   public void close() {
     closed = true;

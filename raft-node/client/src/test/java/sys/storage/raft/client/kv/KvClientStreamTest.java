@@ -3,6 +3,7 @@ package sys.storage.raft.client.kv;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
+import static sys.storage.harness.patience.Eventually.await;
 import static sys.storage.raft.client.UnreliableServer.cut;
 import static sys.storage.raft.client.UnreliableServer.json;
 import static sys.storage.raft.client.UnreliableServer.problem;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -295,6 +297,27 @@ class KvClientStreamTest {
 
     assertThat(put(node.uri())).isEqualTo(BY_STREAM);
     assertThat(node.requests()).isEmpty();
+  }
+
+  /** Pods have swapped their IP addresses, and the client has resolved the name too early. */
+  @Test
+  void aFollowerBehindTheLeadersNameForwardsAndLosesItsFirstStream() {
+    var givenUp = new AtomicBoolean();
+    Script follower = always(Status.NOT_LEADER, node.uri().toString());
+    node.thenStream(
+            stream(stream -> {
+              try {
+                follower.on(stream);
+              } finally {
+                givenUp.set(true);
+              }
+            }))
+        .thenStream(forwardingStream(echo()));
+
+    try (KvClient client = client(node.uri())) {
+      assertThat(client.put("k", VALUE)).isEqualTo(BY_STREAM);
+      await("the end of the first stream").until(givenUp::get);
+    }
   }
 
   @ParameterizedTest
