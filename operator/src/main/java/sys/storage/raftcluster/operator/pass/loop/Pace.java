@@ -49,6 +49,9 @@ final class Pace {
     Instant everythingAt = Instant.EPOCH;
     Instant secretsAt = Instant.EPOCH;
 
+    /** The version of the cached RaftCluster, if the API server was seen to have another. */
+    Optional<String> outdated = Optional.empty();
+
     /** The versions of the objects for which the leader alone can vouch. */
     Optional<List<String>> vouchedFor = Optional.empty();
 
@@ -92,7 +95,8 @@ final class Pace {
    */
   Depth depth(RaftCluster cluster, List<String> versions, Instant now) {
     Known it = of(cluster);
-    if (isDue(cluster, it.everythingAt, Intervals.stretched(MINUTE, known.size()), now)) {
+    if (it.outdated.equals(Optional.of(cluster.getMetadata().getResourceVersion()))
+        || isDue(cluster, it.everythingAt, Intervals.stretched(MINUTE, known.size()), now)) {
       return Depth.EVERYTHING;
     }
     if (isDue(cluster, it.secretsAt, MINUTE, now)) {
@@ -120,6 +124,16 @@ final class Pace {
     if (depth == Depth.EVERYTHING || depth == Depth.SECRETS) {
       it.secretsAt = now;
     }
+  }
+
+  /**
+   * Records whether the cache is behind the API server. If its watch has died, the cache shows a
+   * cluster at rest throughout a change, which would then advance by one step a minute.
+   */
+  void compare(RaftCluster cached, RaftCluster fresh) {
+    of(cached).outdated =
+        Optional.of(cached.getMetadata().getResourceVersion())
+            .filter(version -> !version.equals(fresh.getMetadata().getResourceVersion()));
   }
 
   /** Records that the leader alone is to be asked while the objects keep these versions. */

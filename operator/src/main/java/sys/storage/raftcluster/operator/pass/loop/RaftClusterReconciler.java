@@ -153,6 +153,7 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
     if (cluster == null || cluster.getMetadata().getDeletionTimestamp() != null) {
       return SOON;
     }
+    pace.compare(cached, cluster);
     return pass(cluster, context, versions);
   }
 
