@@ -118,7 +118,8 @@ class StreamsTest {
       try {
         arrived.await();
         assertThatThrownBy(() -> streams.to(node.uri(), false, Duration.ofMillis(50)))
-            .isInstanceOf(IOException.class);
+            .isInstanceOf(ConnectException.class)
+            .hasMessageContaining("no answer within 50 ms");
       } finally {
         first.cancel(true);
       }
