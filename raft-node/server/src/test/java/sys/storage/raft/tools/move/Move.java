@@ -221,8 +221,8 @@ final class Move {
     Path file = site.directory.resolve("etcd.db");
     List<String> leader = site.clientFlags(List.of(members.leader().member().name()), members.port);
     site.run(etcdutl.resolveSibling("etcdctl"), leader, "snapshot", "save", snapshot);
-    new RunningCommand(site.journal, List.of("export"), List.of(snapshot, file.toString()))
-        .complete();
+    List<String> arguments = List.of("--writers-stopped", snapshot, file.toString());
+    new RunningCommand(site.journal, List.of("export"), arguments).complete();
     restored.restore(etcdutl, file);
     restored.startAll();
     clients.endpoints.leadTo(restored);
