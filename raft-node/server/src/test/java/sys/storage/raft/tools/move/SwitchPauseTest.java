@@ -16,6 +16,9 @@ import sys.storage.harness.patience.SpeedLimits;
  */
 @Tag("etcd")
 class SwitchPauseTest {
+  /** What the manual advises. A session outlasts a pause of only two thirds of its lease. */
+  private static final Duration LEASE = Duration.ofSeconds(30);
+
   @AutoClose private final SpeedLimits speed = new SpeedLimits();
 
   @Test
@@ -27,12 +30,7 @@ class SwitchPauseTest {
       stores.clients.accounts.enable();
       stores.follow();
       try (var go =
-          new GoClients(
-              site,
-              site.hosts,
-              stores.etcd.port,
-              100,
-              Patience.stretched(Duration.ofSeconds(10)))) {
+          new GoClients(site, site.hosts, stores.etcd.port, 100, Patience.stretched(LEASE))) {
         go.awaitReady();
         try (var command = stores.beginSwitch()) {
           command.awaitOutput(Stores.STOP_ETCD);
