@@ -16,9 +16,6 @@ import sys.storage.harness.patience.SpeedLimits;
  */
 @Tag("etcd")
 class SwitchPauseTest {
-  /** What the manual advises. A session outlasts a pause of only two thirds of its lease. */
-  private static final Duration LEASE = Duration.ofSeconds(30);
-
   @AutoClose private final SpeedLimits speed = new SpeedLimits();
 
   @Test
@@ -30,7 +27,12 @@ class SwitchPauseTest {
       stores.clients.accounts.enable();
       stores.follow();
       try (var go =
-          new GoClients(site, site.hosts, stores.etcd.port, 100, Patience.stretched(LEASE))) {
+          new GoClients(
+              site,
+              site.hosts,
+              stores.etcd.port,
+              100,
+              Patience.stretched(Duration.ofSeconds(10)))) {
         go.awaitReady();
         try (var command = stores.beginSwitch()) {
           command.awaitOutput(Stores.STOP_ETCD);
