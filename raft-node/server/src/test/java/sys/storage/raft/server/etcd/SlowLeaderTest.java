@@ -43,6 +43,10 @@ class SlowLeaderTest {
       var state = (KeyValueState) leader.process().node().member().orElseThrow().state();
       await("the last feature level").until(() -> state.featureLevel() == FeatureLevel.HIGHEST);
       List<EtcdClient> clients = List.of(cluster.etcd(leader), cluster.etcd(cluster.follower()));
+      // A renewal waits for the entries before it, and a new leader soon writes one about the
+      // leases that it finds. That entry comes before its first expiry.
+      clients.getFirst().grant(1);
+      await("the first expiry").until(() -> state.leaseCount() == 0);
       long lease = clients.getFirst().grant(1_000);
 
       whileLocked(
