@@ -229,14 +229,19 @@ final class Stranger implements AutoCloseable {
   }
 
   private void rpcs(String scheme) throws IOException, InterruptedException {
-    var builder = NettyChannelBuilder.forAddress(ports.host(), ports.etcd());
-    ManagedChannel channel =
-        (scheme.equals("https") ? builder.sslContext(GrpcTls.of(tls)) : builder.usePlaintext())
-            .build();
+    var address = NettyChannelBuilder.forAddress(ports.host(), ports.etcd());
+    NettyChannelBuilder builder =
+        scheme.equals("https") ? address.sslContext(GrpcTls.of(tls)) : address.usePlaintext();
+    ManagedChannel channel = builder.build();
     try {
       for (Descriptors.MethodDescriptor method : Calls.rpcs()) {
         String name = method.getService().getName() + "." + method.getName();
         Message request = Calls.request(method.getInputType());
+        if (scheme.equals("http")) {
+          // A member that requires TLS ends such a connection after seconds, even during a call.
+          channel.shutdownNow();
+          channel = builder.build();
+        }
         note("gRPC " + name, call(channel, method, request));
         String path = method.getOptions().getExtension(AnnotationsProto.http).getPost();
         if (!path.isEmpty()) {
